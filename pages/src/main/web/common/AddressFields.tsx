@@ -1,8 +1,9 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { apiPath } from "./apiPath";
 import { delivery as text } from "../messages/delivery";
 import { countryName, placeIn } from "./address";
 import { AddressSearch } from "./AddressSearch";
-import type { Api, EarlierAddress, Fulfilment } from "./api";
+import type { Api, Fulfilment } from "./api";
 import { Failure } from "./Failure";
 import { Field } from "./Field";
 import { language } from "./language";
@@ -30,8 +31,8 @@ type Props = {
  * address.
  */
 export function AddressFields({ present, isForStaff, isCountryFixed }: Props) {
-  const loaded = useLoaded<EarlierAddress[]>(isForStaff ? undefined : "/api/addresses");
-  const rules = useLoaded<Api["AddressRules"]>("/api/addresses/rules");
+  const loaded = useLoaded(isForStaff ? undefined : "/api/addresses");
+  const rules = useLoaded("/api/addresses/rules");
   const [choice, choose] = useState<string>();
   const { problem, run } = useAction();
   const id = useId();
@@ -48,7 +49,7 @@ export function AddressFields({ present, isForStaff, isCountryFixed }: Props) {
   const chosen = choice ?? (present ? PRESENT : (earlier[0]?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
   const forget = async () => {
-    await call("DELETE", `/api/addresses/${chosen}`);
+    await call("DELETE", apiPath("/api/addresses/{id}", { id: chosen }));
     choose(NEW);
     await loaded.reload();
   };

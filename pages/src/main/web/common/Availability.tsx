@@ -20,7 +20,7 @@ function describe({ of: wine, release, share }: Props) {
   const queue = ({ waiting }: { waiting: number }) => waiting > 0 && text.waiting(waiting);
   if (share) return [share.quantity - share.taken, text.yours(wine.packSize)];
   if (wine.available > 0) return [wine.available, messages.left(wine.packSize)];
-  if (!release) return [wine.forSale === false ? text.offSale : text.soldOut, queue(wine)];
+  if (!release) return [!wine.forSale ? text.offSale : text.soldOut, queue(wine)];
   if (release.status === "SCHEDULED")
     return [`${weekday(release.startsAt)} ${time(release.startsAt)}`, text.onSale];
   return release.status === "OPEN"

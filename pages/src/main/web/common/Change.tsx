@@ -1,10 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Failure } from "./Failure";
-import { fieldsOf } from "./Field";
+import { fieldsOf, type Fields } from "./Field";
 import { useAction } from "./useAction";
 
-type Props = {
+type Props<Name extends string> = {
   title: string;
   button: string;
   /**
@@ -20,12 +20,12 @@ type Props = {
    * change twice.
    */
   isCumulative?: boolean;
-  action: (fields: Record<string, string>) => Promise<unknown>;
+  action: (fields: Fields<Name>) => Promise<unknown>;
   children: ComponentChildren;
 };
 
 /** A form for one change, which can be folded out. */
-export function Change({
+export function Change<Name extends string = string>({
   title,
   button,
   done,
@@ -34,12 +34,12 @@ export function Change({
   isCumulative,
   action,
   children,
-}: Props) {
+}: Props<Name>) {
   const { isBusy, problem, run } = useAction();
   const [isDone, setDone] = useState(false);
   const submit = (event: SubmitEvent) => {
     const form = event.currentTarget as HTMLFormElement;
-    const fields = fieldsOf(event);
+    const fields = fieldsOf<Name>(event);
     setDone(false);
     void run(async () => {
       await action(fields);

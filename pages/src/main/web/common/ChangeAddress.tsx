@@ -1,7 +1,9 @@
+import type { Fields } from "./Field";
+import { apiPath } from "./apiPath";
 import { messages } from "../messages";
 import { delivery as text } from "../messages/delivery";
 import { AddressFields } from "./AddressFields";
-import type { Order } from "./api";
+import type { Address, Order } from "./api";
 import { Change } from "./Change";
 import { call } from "./session";
 
@@ -16,8 +18,10 @@ export const ChangeAddress = ({ order, reload, isForStaff = false }: Props) => (
     title={text.change}
     button={messages.fulfilment.save}
     done={text.changed}
-    action={async ({ note, ...address }) => {
-      await call("PUT", `/api/orders/${order.id}/address`, { body: { address, note } });
+    action={async ({ note, ...address }: Fields<"note" | keyof Address>) => {
+      await call("PUT", apiPath("/api/orders/{id}/address", { id: order.id }), {
+        body: { address, note },
+      });
       await reload();
     }}
   >

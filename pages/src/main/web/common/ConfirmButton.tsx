@@ -1,17 +1,17 @@
 import type { ComponentChildren } from "preact";
 import { useId, useRef } from "preact/hooks";
 import { Failure } from "./Failure";
-import { fieldsOf } from "./Field";
+import { fieldsOf, type Fields } from "./Field";
 import { useAction } from "./useAction";
 
-type Props = {
+type Props<Name extends string> = {
   label: string;
   title: string;
   /** Label of the button that closes the dialog without the action. */
   keep: string;
   /** Added to the class `button`. */
   class?: string;
-  action: (fields: Record<string, string>) => Promise<unknown>;
+  action: (fields: Fields<Name>) => Promise<unknown>;
   /** Called when the dialog opens or closes. */
   onToggle?: (isOpen: boolean) => void;
   /** Keeps the action from being confirmed, for example until its consequences are shown. */
@@ -21,7 +21,7 @@ type Props = {
 };
 
 /** A button that asks for confirmation, for actions that cannot be undone. */
-export function ConfirmButton({
+export function ConfirmButton<Name extends string = string>({
   label,
   title,
   keep,
@@ -30,13 +30,13 @@ export function ConfirmButton({
   onToggle,
   isBlocked = false,
   children,
-}: Props) {
+}: Props<Name>) {
   const dialog = useRef<HTMLDialogElement>(null);
   const { isBusy, problem, run } = useAction();
   const id = useId();
   const submit = (event: SubmitEvent) => {
     const form = event.currentTarget as HTMLFormElement;
-    const fields = fieldsOf(event);
+    const fields = fieldsOf<Name>(event);
     if (isBlocked) return;
     void run(async () => {
       await action(fields);

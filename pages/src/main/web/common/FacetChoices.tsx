@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { apiPath } from "./apiPath";
 import { messages } from "../messages";
 import { choiceTexts as text } from "../messages/shelf";
-import type { Api } from "./api";
 import { choiceLabel, FACETS, type ChoicesProps } from "./FacetFilters";
 import { Failure } from "./Failure";
 import { number } from "./format";
@@ -11,6 +11,15 @@ import { useLoaded } from "./useLoaded";
 const FIRST = 20;
 const MAX = 100;
 const UNTIL_TYPED = 250;
+
+const KINDS = {
+  country: "COUNTRY",
+  region: "REGION",
+  grape: "GRAPE",
+  producer: "PRODUCER",
+  vintage: "VINTAGE",
+  bottleMl: "BOTTLE_ML",
+} as const;
 
 /**
  * Lists the choices of one filter, each with its number of matching wines. A long list can be
@@ -25,16 +34,9 @@ export function FacetChoices({ facet, search, choose }: ChoicesProps) {
   // a phone's keyboard.
   useEffect(() => group.current!.focus({ preventScroll: true }), []);
 
-  const of = facet === "bottleMl" ? "BOTTLE_ML" : facet.toUpperCase();
-  const counted = new URLSearchParams({
-    ...Object.fromEntries(search),
-    of,
-    find,
-    size: String(size),
-  });
-  counted.delete("page");
-  const { data, problem } = useLoaded<Api["Choices"]>(`/api/products/facets?${counted}`);
-  const chosen = search.get(facet);
+  const counted = { ...search, of: KINDS[facet], find, size };
+  const { data, problem } = useLoaded(apiPath("/api/products/facets", counted));
+  const chosen = search[facet];
   const isLong = useRef(false);
   isLong.current ||= !!data && data.total > FIRST;
 

@@ -1,5 +1,6 @@
 import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
+import type { ParametersOf } from "./apiPath";
 import { messages } from "../messages";
 import { volume } from "./format";
 import { useQuery } from "./router";
@@ -14,10 +15,14 @@ export const FACETS = { country, region, grape, producer, vintage, bottleMl: siz
 
 export type Facet = keyof typeof FACETS;
 
+export const FACET_NAMES = Object.keys(FACETS) as Facet[];
+
+type WineSearch = Omit<ParametersOf<"/api/products">, "page" | "after">;
+
 export type ChoicesProps = {
   facet: Facet;
   /** The search whose wines are counted. */
-  search: URLSearchParams;
+  search: WineSearch;
   /** An empty value removes the filter. */
   choose: (value: string) => void;
 };
@@ -29,7 +34,7 @@ export type ChoicesProps = {
 export const choiceLabel = (facet: Facet, value: string) =>
   facet === "bottleMl" ? volume(Number(value)) : value;
 
-type Props = { search: URLSearchParams; Choices: ComponentType<ChoicesProps> };
+type Props = { search: WineSearch; Choices: ComponentType<ChoicesProps> };
 
 /** A button for each filter. Its choices are counted and shown only when it is pressed. */
 export function FacetFilters({ search, Choices }: Props) {
@@ -41,7 +46,7 @@ export function FacetFilters({ search, Choices }: Props) {
   };
   return (
     <div class="row facets" onKeyDown={({ key }) => key === "Escape" && close()}>
-      {(Object.keys(FACETS) as Facet[]).map((facet) => {
+      {FACET_NAMES.map((facet) => {
         const value = query.get(facet);
         return (
           <button

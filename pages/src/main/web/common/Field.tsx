@@ -25,11 +25,13 @@ export function Field({ label, hint, isWrong = false, ...input }: Props) {
   );
 }
 
+/** The values of a form. Name its fields where they are sent to the API as they are. */
+export type Fields<Name extends string = string> = Record<Name, string>;
+
 /** The values of a submitted form by field name. */
-export const fieldsOf = (event: SubmitEvent) => {
+export const fieldsOf = <Name extends string = string>(event: SubmitEvent) => {
   event.preventDefault();
-  return Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Record<
-    string,
-    string
+  return Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Fields<
+    NoInfer<Name>
   >;
 };

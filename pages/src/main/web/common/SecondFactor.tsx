@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { Api } from "./api";
 import { accountTexts } from "../messages/account";
 import { Change } from "./Change";
-import { Field } from "./Field";
+import { Field, type Fields } from "./Field";
 import { logOut } from "./member";
 import { call, refresh } from "./session";
 import { useLoaded } from "./useLoaded";
@@ -22,7 +22,7 @@ type Props = {
 
 /** Members protect their accounts with the codes of an app on their phone. */
 export function SecondFactor({ isOpen = false, whenOn }: Props) {
-  const { data, reload } = useLoaded<Api["State"]>(OWN);
+  const { data, reload } = useLoaded(OWN);
   const [enrolment, setEnrolment] = useState<Enrolment>();
   const [recoveryCodes, setRecoveryCodes] = useState<string[]>();
   const text = accountTexts.secondFactor;
@@ -48,7 +48,7 @@ export function SecondFactor({ isOpen = false, whenOn }: Props) {
             title={text.title}
             button={text.remove}
             isDangerous
-            action={async (body) => {
+            action={async (body: Fields<"password" | "code">) => {
               await call("DELETE", OWN, { body });
               if (data.required) return logOut("/login");
               setRecoveryCodes(undefined);
@@ -68,9 +68,9 @@ export function SecondFactor({ isOpen = false, whenOn }: Props) {
       title={text.title}
       button={text.confirm}
       isOpen={isOpen}
-      action={async (body) => {
-        const path = `${OWN}/confirmation`;
-        const answer = await call<{ recoveryCodes: string[] }>("POST", path, { body });
+      action={async (body: Fields<"code">) => {
+        const path = "/api/users/me/second-factor/confirmation";
+        const answer = await call("POST", path, { body });
         setRecoveryCodes(answer.recoveryCodes);
         setEnrolment(undefined);
         await refresh();
@@ -90,7 +90,7 @@ export function SecondFactor({ isOpen = false, whenOn }: Props) {
       title={text.title}
       button={text.setUp}
       isOpen={isOpen}
-      action={async (body) => setEnrolment(await call<Enrolment>("POST", OWN, { body }))}
+      action={async (body: Fields<"password">) => setEnrolment(await call("POST", OWN, { body }))}
     >
       <p>{text.detail}</p>
       <CurrentPassword name="password" />

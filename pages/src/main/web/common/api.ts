@@ -8,30 +8,11 @@ export type Api = components["schemas"];
  * `T` with narrower types for some fields, where `docs/http-api.md` promises more than the OpenAPI
  * document says.
  */
-export type Narrowed<T, Fields extends { [K in keyof Fields]: T[K & keyof T] }> = T & Fields;
-
-/**
- * `T` as an earlier version of the pages may have stored it in the browser, without the fields
- * `Added`.
- */
-export type Stored<T, Added extends keyof T> = Omit<T, Added> & Partial<Pick<T, Added>>;
+type Narrowed<T, Fields extends { [K in keyof Fields]: T[K & keyof T] }> = T & Fields;
 
 export type PageOf<T> = { content: T[]; page: Api["Page"] };
 
-/** The basket stores wines in the browser, so a wine may lack the fields that were added later. */
-export type Wine = Stored<
-  Api["Product"],
-  | "bottleMl"
-  | "packSize"
-  | "nonVintage"
-  | "forSale"
-  | "localized"
-  | "title"
-  | "titleKo"
-  | "photos"
-  | "pairings"
-  | "scores"
->;
+export type Wine = Api["Product"];
 export type WineType = Wine["type"];
 
 /** A country, region or grape. */
@@ -46,12 +27,10 @@ export type TimelineEntry = Api["TimelineEntry"];
 
 export type Fulfilment = Api["Fulfilment"];
 export type Address = NonNullable<Fulfilment["address"]>;
-export type EarlierAddress = Api["EarlierAddress"];
 export type Shipment = Api["Shipment"];
 export type FulfilmentTypes = Api["Offered"];
 export type Store = Api["Store"];
 
-export type IdentificationWindow = Api["IdentificationWindow"];
 export type PaymentSession = Api["PaymentSession"];
 export type Refund = Api["RefundView"];
 export type RefundState = Refund["state"];
@@ -67,10 +46,7 @@ export type Claim = Narrowed<
   { outcome: "ASSIGNED"; couponCode: string } | { outcome: "WAITING"; position: number }
 >;
 
-export type SaleEvent = Narrowed<
-  Api["EventView"],
-  { reason?: "NOT_ENOUGH_STOCK" | "OPERATOR" | "DRIFT" }
->;
+export type SaleEvent = Api["EventView"];
 export type OwnAllocation = Api["OwnAllocation"];
 
 export type OwnWish = Api["OwnWish"];
@@ -85,7 +61,4 @@ export type Entry = Narrowed<
 >;
 
 /** The counts from the start of a release. The series leaves out counts that are 0. */
-export type Statistics = Narrowed<
-  Api["StatisticsView"],
-  Record<"requests" | "admitted" | "paid", number>
->;
+export type Statistics = Api["StatisticsView"];

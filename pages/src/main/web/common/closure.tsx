@@ -12,7 +12,7 @@ export const holidays = createStore<Api["ClosureView"] | undefined>(undefined);
 
 /** Loads [holidays] once for each document. */
 export function useHolidays() {
-  const { data } = useLoaded<Api["ClosureView"]>("/api/closure", (it) => it.closure && PACE, true);
+  const { data } = useLoaded("/api/closure", (it) => it.closure && PACE, true);
   useEffect(() => holidays.set(data), [data]);
 }
 

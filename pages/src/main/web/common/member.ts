@@ -1,11 +1,11 @@
-import type { Api, Stored } from "./api";
+import type { Api } from "./api";
 import { isLanguageChosen, speak } from "./language";
 import { go, inShop, load } from "./router";
 import { call, get, isLoggedIn } from "./session";
 import { shop } from "./shop";
 import { createStore } from "./store";
 
-export type Member = Stored<Api["Profile"], "role" | "emailConfirmed" | "adult">;
+export type Member = Api["Profile"];
 export type Role = Api["Profile"]["role"];
 
 /** The logged-in member, stored so that pages need no request for it. */
@@ -45,7 +45,7 @@ export async function logIn(credentials: Credentials, then: string | null) {
 
 /** Opens the page that the member wanted before the login. */
 export async function enter(then: string | null) {
-  const member = await get<Member>("/api/users/me");
+  const member = await get("/api/users/me");
   remember(member);
   // Until the shop has opened, the pages stay in the browser's language, because the first
   // administrator never chose the language of their account.

@@ -7,10 +7,8 @@ import { titleOf } from "./wineTexts";
 
 type Size = Pick<Wine, "bottleMl" | "packSize">;
 
-const USUAL_ML = 750;
-
 /** Formats the size of a bottle or a case, such as "750 ml" or "6 × 1.5 l". */
-export const sizeOf = ({ bottleMl = USUAL_ML, packSize = 1 }: Size) =>
+export const sizeOf = ({ bottleMl, packSize }: Size) =>
   packSize > 1 ? `${packSize} × ${volume(bottleMl)}` : volume(bottleMl);
 
 /**
@@ -18,7 +16,7 @@ export const sizeOf = ({ bottleMl = USUAL_ML, packSize = 1 }: Size) =>
  * alternative, because the text beside it says the same.
  */
 function pictureOf(wine: Wine, view?: "label") {
-  const drawn = drawWine({ ...wine, ...wine.localized?.en }, view);
+  const drawn = drawWine({ ...wine, ...wine.localized.en }, view);
   if (!wine.photo) return { alt: "", loading: "lazy", ...drawn } as const;
   return {
     class: "photo",

@@ -1,5 +1,12 @@
+import type { AnswerOf, BodyOf, NoOthers, PathFor } from "./apiPath";
 import { enter } from "./live";
-import { Away, call, failureOf, Refused, type Problem } from "./session";
+import { Away, failureOf, Refused, uncheckedCall, type Problem } from "./session";
+
+type Post<Extra = never> = <P extends PathFor<"POST">, Body extends BodyOf<"POST", P>>(
+  path: P,
+  body: Body & NoOthers<Body, BodyOf<"POST", P>>,
+  extra?: Extra,
+) => Promise<AnswerOf<"POST", P>>;
 
 const ATTEMPTS = 4;
 
@@ -13,11 +20,11 @@ const PAYMENT_ATTEMPTS = 10;
  * Sends a request that must take effect only once, even after a second click, a retry or a reload.
  * The same request keeps its idempotency key until it gets an answer.
  */
-export const postOnce = <T>(path: string, body: unknown, headers: Record<string, string> = {}) =>
-  once(path, body, (key) => post<T>(path, body, key, headers));
+export const postOnce: Post<Record<string, string>> = (path, body, headers = {}) =>
+  once(path, body, (key) => post(path, body, key, headers));
 
 /** Like [postOnce], for a payment. */
-export const payOnce = (path: string, body: unknown) =>
+export const payOnce: Post = (path, body) =>
   once(path, body, (key) => post(path, body, key, {}), PAYMENT_ATTEMPTS);
 
 /**
@@ -25,20 +32,20 @@ export const payOnce = (path: string, body: unknown) =>
  * page's WebSocket if that is connected.
  * @param ticket the ticket that the waiting room gave to the customer
  */
-export const enterOnce = <T>(path: string, body: object, ticket?: string) =>
+export const enterOnce: Post<string> = (path, body, ticket) =>
   once(path, body, async (key) => {
-    const answer = await enter({ path, ...body, key, ticket });
+    const answer = await enter({ path, ...(body as object), key, ticket });
     // The WebSocket keeps the token with which it was opened. An HTTP request can refresh the
     // token, so 401 and 403 are tried again that way.
     if (!answer || answer.status === 401 || answer.status === 403) {
-      return post<T>(path, body, key, ticket ? { "Queue-Ticket": ticket } : {});
+      return post(path, body, key, ticket ? { "Queue-Ticket": ticket } : {});
     }
-    if (answer.status < 400) return answer.body as T;
+    if (answer.status < 400) return answer.body;
     throw failureOf(answer.body as Problem, answer.retryAfter);
   });
 
-const post = <T>(path: string, body: unknown, key: string, headers: Record<string, string>) =>
-  call<T>("POST", path, { body, headers: { "Idempotency-Key": key, ...headers } });
+const post = (path: string, body: unknown, key: string, headers: Record<string, string>) =>
+  uncheckedCall("POST", path, { body, headers: { "Idempotency-Key": key, ...headers } });
 
 async function once<T>(
   path: string,

@@ -1,4 +1,771 @@
 // Generated from docs/openapi.yaml: npm run --prefix pages schemas
+export interface paths {
+    "/.well-known/jwks.json": {
+        get: operations["keyPublished"];
+    };
+    "/api/addresses": {
+        get: operations["addressEarlier"];
+    };
+    "/api/addresses/rules": {
+        get: operations["addressRules"];
+    };
+    "/api/addresses/searches": {
+        post: operations["addressFind"];
+    };
+    "/api/addresses/{id}": {
+        delete: operations["addressForget"];
+    };
+    "/api/advertising/unsubscribe": {
+        get: operations["advertisingAskToEndAdvertising"];
+        post: operations["advertisingEndAdvertising"];
+    };
+    "/api/allocations": {
+        get: operations["allocationList"];
+    };
+    "/api/allocations/me": {
+        get: operations["allocationMine"];
+    };
+    "/api/allocations/{id}": {
+        get: operations["allocationOne"];
+    };
+    "/api/allocations/{id}/leftover": {
+        put: operations["allocationChoose"];
+    };
+    "/api/announcements": {
+        get: operations["announcementList"];
+        post: operations["announcementCreate"];
+    };
+    "/api/announcements/{id}": {
+        get: operations["announcementOne"];
+        put: operations["announcementReplace"];
+        delete: operations["announcementDelete"];
+    };
+    "/api/announcements/{id}/estimate": {
+        get: operations["announcementEstimate"];
+    };
+    "/api/announcements/{id}/mail": {
+        get: operations["announcementMail"];
+    };
+    "/api/announcements/{id}/preview": {
+        get: operations["announcementPreview"];
+    };
+    "/api/announcements/{id}/sending": {
+        put: operations["announcementSend"];
+        delete: operations["announcementStop"];
+    };
+    "/api/announcements/{id}/tests": {
+        post: operations["announcementTest"];
+    };
+    "/api/audit": {
+        get: operations["shopAuditAudit"];
+    };
+    "/api/audit/findings": {
+        get: operations["findingList"];
+    };
+    "/api/audit/findings/{id}/acknowledgement": {
+        post: operations["findingAcknowledge"];
+    };
+    "/api/audit/findings/{id}/repairs": {
+        get: operations["findingPreview"];
+        post: operations["findingRepair"];
+    };
+    "/api/audit/latest": {
+        get: operations["shopAuditLatest"];
+    };
+    "/api/auth/account-claims": {
+        put: operations["claimAccountClaimAccount"];
+        post: operations["claimAccountRequestClaimLink"];
+    };
+    "/api/auth/account-claims/previews": {
+        post: operations["claimAccountPreviewClaim"];
+    };
+    "/api/auth/login": {
+        post: operations["authLogin"];
+    };
+    "/api/auth/logout": {
+        post: operations["authLogout"];
+    };
+    "/api/auth/password-resets": {
+        put: operations["resetPasswordReset"];
+        post: operations["resetPasswordRequest"];
+    };
+    "/api/auth/refresh": {
+        post: operations["authRefresh"];
+    };
+    "/api/carriers": {
+        get: operations["fulfilmentCarriers"];
+    };
+    "/api/closure": {
+        get: operations["closureFind"];
+        put: operations["closureSet"];
+        delete: operations["closureRemove"];
+    };
+    "/api/coupon-campaigns": {
+        get: operations["campaignList"];
+        post: operations["campaignCreate"];
+    };
+    "/api/coupon-campaigns/receipt-keys": {
+        get: operations["campaignReportReceiptKeys"];
+    };
+    "/api/coupon-campaigns/{campaignId}": {
+        get: operations["campaignOne"];
+    };
+    "/api/coupon-campaigns/{campaignId}/admissions": {
+        get: operations["campaignReportAdmissions"];
+    };
+    "/api/coupon-campaigns/{campaignId}/audit": {
+        get: operations["campaignReportAudit"];
+    };
+    "/api/coupon-campaigns/{campaignId}/claims": {
+        post: operations["claimClaim"];
+    };
+    "/api/coupon-campaigns/{campaignId}/claims/me": {
+        get: operations["claimMine"];
+        delete: operations["claimLeave"];
+    };
+    "/api/coupon-campaigns/{campaignId}/claims/me/receipt": {
+        get: operations["claimReceipt"];
+    };
+    "/api/coupon-campaigns/{campaignId}/close": {
+        post: operations["campaignClose"];
+    };
+    "/api/coupon-campaigns/{campaignId}/issues": {
+        post: operations["campaignIssue"];
+    };
+    "/api/coupon-campaigns/{campaignId}/resume": {
+        post: operations["campaignResume"];
+    };
+    "/api/coupon-campaigns/{campaignId}/statistics": {
+        get: operations["campaignReportStatistics"];
+    };
+    "/api/coupons": {
+        get: operations["ownCouponOwn"];
+    };
+    "/api/coupons/{code}": {
+        delete: operations["giveBackGiveBack"];
+    };
+    "/api/customer-groups": {
+        get: operations["customerGroupCustomerGroups"];
+        post: operations["customerGroupCreateGroup"];
+    };
+    "/api/customer-groups/{id}": {
+        put: operations["customerGroupRenameGroup"];
+        delete: operations["customerGroupDeleteGroup"];
+    };
+    "/api/customer-groups/{id}/members": {
+        get: operations["customerGroupGroupMembers"];
+        post: operations["customerGroupChangeGroupMembers"];
+    };
+    "/api/customers": {
+        get: operations["customerFind_1"];
+    };
+    "/api/customers/directory": {
+        get: operations["customerDirectoryCustomerDirectory"];
+    };
+    "/api/customers/{id}/claims": {
+        get: operations["customerClaimsList"];
+    };
+    "/api/customers/{id}/contact": {
+        get: operations["customerContact"];
+    };
+    "/api/customers/{id}/events": {
+        get: operations["customerEvents"];
+    };
+    "/api/customers/{id}/orders": {
+        get: operations["customerOrderList"];
+        post: operations["customerOrderPlace"];
+    };
+    "/api/customers/{id}/spending": {
+        get: operations["customerDirectoryCustomerSpending"];
+    };
+    "/api/customers/{id}/unpaid-limit": {
+        get: operations["customerFind"];
+        put: operations["customerRaise"];
+        delete: operations["customerReset"];
+    };
+    "/api/databases": {
+        get: operations["databasesList"];
+    };
+    "/api/databases/{service}/rewinds/{id}/resolution": {
+        post: operations["databasesResolve"];
+    };
+    "/api/dead-letters": {
+        get: operations["deadLettersSearch"];
+    };
+    "/api/dead-letters/{id}/discard": {
+        post: operations["deadLettersDiscard"];
+    };
+    "/api/dead-letters/{id}/redrive": {
+        post: operations["deadLettersRedrive"];
+    };
+    "/api/events": {
+        get: operations["eventList"];
+        post: operations["eventCreate"];
+    };
+    "/api/events/receipt-keys": {
+        get: operations["eventReportReceiptKeys"];
+    };
+    "/api/events/{id}": {
+        get: operations["eventOne"];
+        delete: operations["eventDelete"];
+        patch: operations["eventChange"];
+    };
+    "/api/events/{id}/admissions": {
+        get: operations["eventReportAdmissions"];
+    };
+    "/api/events/{id}/allocations": {
+        get: operations["listDownload"];
+        put: operations["listReplace"];
+    };
+    "/api/events/{id}/allocations/columns": {
+        post: operations["listColumns"];
+    };
+    "/api/events/{id}/allocations/grants": {
+        post: operations["listGive"];
+    };
+    "/api/events/{id}/allocations/log": {
+        get: operations["listLog"];
+    };
+    "/api/events/{id}/allocations/preview": {
+        post: operations["listPreview"];
+    };
+    "/api/events/{id}/allocations/suggestion": {
+        get: operations["listSuggest"];
+    };
+    "/api/events/{id}/audit": {
+        get: operations["eventReportAudit"];
+    };
+    "/api/events/{id}/cancellation": {
+        get: operations["callOffProgress"];
+        post: operations["callOffCallOff"];
+    };
+    "/api/events/{id}/close": {
+        post: operations["eventClose"];
+    };
+    "/api/events/{id}/entries": {
+        get: operations["eventReportEntries"];
+        post: operations["entryEnter"];
+    };
+    "/api/events/{id}/entries/me": {
+        get: operations["entryMine"];
+        delete: operations["entryLeave"];
+    };
+    "/api/events/{id}/holders": {
+        get: operations["eventReportHolders"];
+    };
+    "/api/events/{id}/lots": {
+        get: operations["eventReportLots"];
+    };
+    "/api/events/{id}/lots/me": {
+        get: operations["eventReportLotReceipt"];
+    };
+    "/api/events/{id}/open": {
+        post: operations["eventOpen"];
+    };
+    "/api/events/{id}/pause": {
+        post: operations["eventPause"];
+    };
+    "/api/events/{id}/reminder": {
+        put: operations["releaseReminderRequest"];
+        delete: operations["releaseReminderCancel"];
+    };
+    "/api/events/{id}/resume": {
+        post: operations["eventResume"];
+    };
+    "/api/events/{id}/reviews": {
+        get: operations["reviewGroups"];
+    };
+    "/api/events/{id}/statistics": {
+        get: operations["eventReportStatistics"];
+    };
+    "/api/events/{id}/wishes": {
+        get: operations["wishAll"];
+    };
+    "/api/events/{id}/wishes/me": {
+        get: operations["wishMine"];
+        put: operations["wishWish"];
+        delete: operations["wishWithdraw"];
+    };
+    "/api/events/{id}/wishes/{wishId}/grant": {
+        post: operations["wishGrant"];
+    };
+    "/api/events/{id}/write-offs": {
+        post: operations["eventWriteOff"];
+    };
+    "/api/factory/deliveries": {
+        post: operations["deliveryDeliver"];
+    };
+    "/api/fulfilment": {
+        get: operations["fulfilmentOffered"];
+    };
+    "/api/login-providers": {
+        get: operations["providerLoginProviders"];
+    };
+    "/api/notifications": {
+        get: operations["notificationList"];
+    };
+    "/api/notifications/mine": {
+        get: operations["notificationOwn"];
+    };
+    "/api/notifications/new-order-recipients": {
+        get: operations["newOrderRecipientFind"];
+        put: operations["newOrderRecipientReplace"];
+    };
+    "/api/notifications/suppressions": {
+        get: operations["suppressionList"];
+    };
+    "/api/notifications/suppressions/{id}/lift": {
+        post: operations["suppressionLift"];
+    };
+    "/api/notifications/{id}/resend": {
+        post: operations["notificationResend"];
+    };
+    "/api/notifications/{id}/text": {
+        get: operations["notificationText"];
+    };
+    "/api/opening": {
+        get: operations["openingChecklist"];
+    };
+    "/api/opening/identification": {
+        get: operations["openingAskAgency"];
+    };
+    "/api/opening/mail": {
+        get: operations["openingLastMail"];
+        post: operations["openingSendMail"];
+    };
+    "/api/opening/payments": {
+        get: operations["openingAskProvider"];
+    };
+    "/api/orders": {
+        get: operations["orderList"];
+        post: operations["orderPlace"];
+    };
+    "/api/orders/{id}": {
+        get: operations["orderOne"];
+    };
+    "/api/orders/{id}/address": {
+        put: operations["fulfilmentChangeAddress"];
+    };
+    "/api/orders/{id}/box": {
+        get: operations["fulfilmentFind"];
+        put: operations["fulfilmentAdd"];
+    };
+    "/api/orders/{id}/cancellation": {
+        post: operations["cancellationCancel"];
+    };
+    "/api/orders/{id}/clearance": {
+        post: operations["reviewClear"];
+    };
+    "/api/orders/{id}/collection": {
+        post: operations["fulfilmentCollect"];
+    };
+    "/api/orders/{id}/deadline": {
+        put: operations["paymentExtensionMoveDeadline"];
+    };
+    "/api/orders/{id}/delivery": {
+        post: operations["fulfilmentDeliver"];
+        delete: operations["fulfilmentWithdrawDelivery"];
+    };
+    "/api/orders/{id}/fulfilment": {
+        put: operations["fulfilmentChoose"];
+    };
+    "/api/orders/{id}/packing": {
+        post: operations["fulfilmentPack"];
+        delete: operations["fulfilmentUnpack"];
+    };
+    "/api/orders/{id}/payment": {
+        post: operations["paymentPay"];
+    };
+    "/api/orders/{id}/payment-extensions": {
+        post: operations["paymentExtensionExtend"];
+    };
+    "/api/orders/{id}/payment-sessions": {
+        post: operations["paymentStart"];
+    };
+    "/api/orders/{id}/quotes": {
+        post: operations["quoteQuote"];
+    };
+    "/api/orders/{id}/readiness": {
+        post: operations["fulfilmentReady"];
+        delete: operations["fulfilmentWithdrawReadiness"];
+    };
+    "/api/orders/{id}/refunds": {
+        get: operations["refundRefunds"];
+        post: operations["refundRefund"];
+    };
+    "/api/orders/{id}/replacements": {
+        get: operations["replacementReplacements"];
+        post: operations["replacementPlace"];
+    };
+    "/api/orders/{id}/shipment": {
+        post: operations["fulfilmentShip"];
+        delete: operations["fulfilmentWithdraw"];
+    };
+    "/api/orders/{id}/timeline": {
+        get: operations["timelineTimeline"];
+    };
+    "/api/orders/{id}/withdrawals": {
+        get: operations["withdrawalOfOrder"];
+        post: operations["withdrawalRequest"];
+    };
+    "/api/payments/differences": {
+        get: operations["paymentDifferenceList"];
+    };
+    "/api/payments/disputes": {
+        get: operations["disputeList"];
+    };
+    "/api/payments/disputes/{orderId}/decision": {
+        post: operations["disputeDecide"];
+    };
+    "/api/payments/notifications": {
+        post: operations["paymentNotificationReceive"];
+    };
+    "/api/payments/refunds": {
+        get: operations["openRefundList"];
+    };
+    "/api/payments/refunds/{id}/retry": {
+        post: operations["openRefundRetry"];
+    };
+    "/api/payments/refunds/{id}/settlement": {
+        post: operations["openRefundSettle"];
+    };
+    "/api/payments/statement": {
+        get: operations["statementStatement"];
+    };
+    "/api/pickups": {
+        get: operations["fulfilmentUnder"];
+    };
+    "/api/products": {
+        get: operations["productSearch"];
+        post: operations["productAdd"];
+    };
+    "/api/products/countries": {
+        get: operations["termCountries"];
+    };
+    "/api/products/facets": {
+        get: operations["termFacet"];
+    };
+    "/api/products/imports": {
+        post: operations["productFileUpload"];
+    };
+    "/api/products/imports/columns": {
+        post: operations["importColumns"];
+    };
+    "/api/products/imports/jobs": {
+        get: operations["importAll"];
+        post: operations["importStart"];
+    };
+    "/api/products/imports/jobs/{id}": {
+        get: operations["importOne"];
+    };
+    "/api/products/imports/jobs/{id}/cancellation": {
+        post: operations["importCancel"];
+    };
+    "/api/products/imports/jobs/{id}/remarks": {
+        get: operations["importRemarks"];
+    };
+    "/api/products/imports/preview": {
+        post: operations["importPreview"];
+    };
+    "/api/products/sku-lookups": {
+        post: operations["skuLookupSkus"];
+    };
+    "/api/products/suggestions": {
+        get: operations["termSuggestions"];
+    };
+    "/api/products/terms": {
+        get: operations["termTerms"];
+    };
+    "/api/products/terms/missing": {
+        get: operations["ownTermMissing"];
+    };
+    "/api/products/terms/own": {
+        get: operations["ownTermList"];
+        put: operations["ownTermSave"];
+    };
+    "/api/products/terms/own/{id}": {
+        delete: operations["ownTermDelete"];
+    };
+    "/api/products/{id}": {
+        get: operations["productOne"];
+        delete: operations["productDelete"];
+        patch: operations["productChange"];
+    };
+    "/api/products/{id}/corrections": {
+        post: operations["stockCorrect"];
+    };
+    "/api/products/{id}/movements": {
+        get: operations["stockMovements"];
+    };
+    "/api/products/{id}/photo": {
+        put: operations["photoReplace"];
+        delete: operations["photoRemove"];
+    };
+    "/api/products/{id}/photo/{hash}": {
+        get: operations["photoOne"];
+        delete: operations["photoRemoveOne"];
+    };
+    "/api/products/{id}/photo/{hash}/first": {
+        post: operations["photoPutFirst"];
+    };
+    "/api/products/{id}/photos": {
+        post: operations["photoAdd"];
+    };
+    "/api/products/{id}/receipts": {
+        post: operations["stockReceive"];
+    };
+    "/api/products/{id}/restock-subscription": {
+        get: operations["restockSubscriptionFind"];
+        put: operations["restockSubscriptionSubscribe"];
+        delete: operations["restockSubscriptionUnsubscribe"];
+    };
+    "/api/products/{id}/stock": {
+        get: operations["stockStock"];
+    };
+    "/api/release-reminders": {
+        get: operations["releaseReminderAll"];
+    };
+    "/api/replenishments": {
+        get: operations["replenishmentList"];
+    };
+    "/api/reports/sales": {
+        get: operations["salesReportSales"];
+    };
+    "/api/restock-subscriptions": {
+        get: operations["restockSubscriptionAll"];
+    };
+    "/api/restock-subscriptions/unsubscribe": {
+        get: operations["unsubscribeAsk"];
+        post: operations["unsubscribeUnsubscribe"];
+    };
+    "/api/sagas": {
+        get: operations["sagaSearch"];
+    };
+    "/api/sagas/summary": {
+        get: operations["sagaSummary"];
+    };
+    "/api/sagas/{orderId}": {
+        get: operations["sagaFind"];
+    };
+    "/api/sagas/{orderId}/cancel": {
+        post: operations["sagaCancel"];
+    };
+    "/api/sagas/{orderId}/pause": {
+        post: operations["sagaPause"];
+    };
+    "/api/sagas/{orderId}/preview": {
+        get: operations["sagaPreview"];
+    };
+    "/api/sagas/{orderId}/resume": {
+        post: operations["sagaResume"];
+    };
+    "/api/sagas/{orderId}/retry": {
+        post: operations["sagaRetry"];
+    };
+    "/api/ses/notifications": {
+        post: operations["sesNotificationReceive"];
+    };
+    "/api/session": {
+        post: operations["sessionLogin"];
+        delete: operations["sessionLogout"];
+    };
+    "/api/session/link": {
+        post: operations["providerLinkProvider"];
+    };
+    "/api/session/providers/{id}": {
+        post: operations["providerBeginAtProvider"];
+    };
+    "/api/session/providers/{id}/code": {
+        post: operations["providerReturnFromProvider"];
+    };
+    "/api/session/refresh": {
+        post: operations["sessionRefresh"];
+    };
+    "/api/session/sign-up": {
+        post: operations["providerSignUpWithProvider"];
+    };
+    "/api/settings": {
+        get: operations["settingsFind"];
+    };
+    "/api/settings/age": {
+        put: operations["settingsSaveAge"];
+    };
+    "/api/settings/changes": {
+        get: operations["settingsChanges"];
+    };
+    "/api/settings/delivery": {
+        put: operations["settingsSaveDelivery"];
+    };
+    "/api/settings/limits": {
+        put: operations["settingsSaveLimits"];
+    };
+    "/api/settings/look": {
+        put: operations["settingsSaveLook"];
+    };
+    "/api/settings/merchant": {
+        put: operations["settingsSaveMerchant"];
+    };
+    "/api/settings/opening": {
+        put: operations["settingsSaveOpening"];
+    };
+    "/api/settings/pickup": {
+        put: operations["settingsSavePickup"];
+    };
+    "/api/settings/pictures": {
+        post: operations["shopPictureUpload"];
+    };
+    "/api/settings/privacy": {
+        put: operations["settingsPublishPrivacy"];
+    };
+    "/api/settings/region": {
+        put: operations["settingsSaveRegion"];
+    };
+    "/api/settings/terms": {
+        put: operations["settingsPublishTerms"];
+    };
+    "/api/settings/times-to-pay": {
+        put: operations["settingsSaveTimesToPay"];
+    };
+    "/api/settings/vat": {
+        put: operations["settingsSaveVat"];
+    };
+    "/api/shipments/imports": {
+        post: operations["shipmentImportImportFile"];
+    };
+    "/api/shipments/imports/columns": {
+        post: operations["shipmentImportColumns"];
+    };
+    "/api/shop": {
+        get: operations["shopSeller"];
+    };
+    "/api/shop/pictures/{name}": {
+        get: operations["shopPicture"];
+    };
+    "/api/shop/privacy": {
+        get: operations["shopPrivacy"];
+    };
+    "/api/shop/terms": {
+        get: operations["shopTerms"];
+    };
+    "/api/staff": {
+        get: operations["staffStaff"];
+        post: operations["staffInvite"];
+    };
+    "/api/staff/acceptances": {
+        post: operations["staffAccept"];
+    };
+    "/api/staff/changes": {
+        get: operations["staffChanges"];
+    };
+    "/api/staff/{id}": {
+        delete: operations["staffRemove"];
+    };
+    "/api/staff/{id}/second-factor": {
+        delete: operations["secondFactorReset"];
+    };
+    "/api/stores": {
+        get: operations["fulfilmentStores"];
+    };
+    "/api/today": {
+        get: operations["todayToday"];
+    };
+    "/api/users": {
+        get: operations["memberFind"];
+        post: operations["memberSignUp"];
+    };
+    "/api/users/confirmations": {
+        post: operations["memberConfirmEmail"];
+    };
+    "/api/users/directory/entries": {
+        post: operations["directoryDirectoryEntries"];
+    };
+    "/api/users/directory/ids": {
+        get: operations["directoryMatchingMembers"];
+    };
+    "/api/users/imports": {
+        post: operations["customerImportImportCustomers"];
+    };
+    "/api/users/imports/columns": {
+        post: operations["customerImportCustomerColumns"];
+    };
+    "/api/users/lookups": {
+        post: operations["memberLookUp"];
+    };
+    "/api/users/me": {
+        get: operations["memberOwn"];
+        delete: operations["memberLeave"];
+        patch: operations["memberUpdate"];
+    };
+    "/api/users/me/advertising": {
+        put: operations["advertisingDecideOnAdvertising"];
+    };
+    "/api/users/me/confirmations": {
+        post: operations["memberSendLinkAgain"];
+    };
+    "/api/users/me/email": {
+        post: operations["memberChangeEmail"];
+    };
+    "/api/users/me/identification": {
+        get: operations["identificationWindow"];
+        post: operations["identificationIdentify"];
+    };
+    "/api/users/me/logins": {
+        get: operations["memberLogins"];
+    };
+    "/api/users/me/providers": {
+        get: operations["providerProviderLinks"];
+    };
+    "/api/users/me/providers/{id}": {
+        delete: operations["providerUnlinkProvider"];
+    };
+    "/api/users/me/record": {
+        get: operations["customerRecordOwnRecord"];
+    };
+    "/api/users/me/second-factor": {
+        get: operations["secondFactorState"];
+        post: operations["secondFactorEnrol"];
+        delete: operations["secondFactorRemove"];
+    };
+    "/api/users/me/second-factor/confirmation": {
+        post: operations["secondFactorConfirm"];
+    };
+    "/api/users/search": {
+        get: operations["memberSearch"];
+    };
+    "/api/users/{id}": {
+        get: operations["memberOne"];
+        delete: operations["customerRecordDeleteUnclaimed"];
+    };
+    "/api/users/{id}/advertising-consent": {
+        delete: operations["customerRecordWithdrawConsent"];
+    };
+    "/api/users/{id}/block": {
+        put: operations["customerRecordBlock"];
+        delete: operations["customerRecordUnblock"];
+    };
+    "/api/users/{id}/claim-links": {
+        post: operations["customerRecordSendClaimLink"];
+    };
+    "/api/users/{id}/note": {
+        put: operations["customerRecordChangeNote"];
+    };
+    "/api/users/{id}/record": {
+        get: operations["customerRecordCustomerRecord"];
+    };
+    "/api/withdrawals": {
+        get: operations["withdrawalAll"];
+    };
+    "/api/withdrawals/{id}": {
+        delete: operations["withdrawalEnd"];
+    };
+    "/api/withdrawals/{id}/receipt": {
+        post: operations["withdrawalTakeBack"];
+    };
+    "/api/withdrawals/{id}/refusal": {
+        post: operations["withdrawalRefuse"];
+    };
+}
+export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         Acceptance: {
@@ -2141,9 +2908,6 @@ export interface components {
     };
     responses: {
         Problem: {
-            headers: {
-                [name: string]: unknown;
-            };
             content: {
                 "application/problem+json": components["schemas"]["Problem"];
             };
@@ -2153,4 +2917,4693 @@ export interface components {
     requestBodies: never;
     headers: never;
     pathItems: never;
+}
+export type $defs = Record<string, never>;
+export interface operations {
+    keyPublished: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": {
+                        [key: string]: unknown;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    addressEarlier: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EarlierAddress"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    addressRules: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AddressRules"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    addressFind: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddressQuery"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FoundAddresses"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    addressForget: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    advertisingAskToEndAdvertising: {
+        parameters: {
+            query?: {
+                token?: string;
+            };
+        };
+        responses: {
+            303: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    advertisingEndAdvertising: {
+        parameters: {
+            query?: {
+                token?: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfAllocationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationMine: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OwnAllocation"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AllocationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationChoose: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Leftover"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AllocationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfAnnouncementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementCreate: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AnnouncementDraft"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementReplace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AnnouncementDraft"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementDelete: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementEstimate: {
+        parameters: {
+            query?: {
+                sendAt?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementEstimate"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementMail: {
+        parameters: {
+            query: {
+                language: "KO" | "EN";
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementPreview: {
+        parameters: {
+            query: {
+                language: "KO" | "EN";
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MailPreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementSend: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AnnouncementSending"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementStop: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementTest: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAnnouncementTest"];
+            };
+        };
+        responses: {
+            202: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopAuditAudit: {
+        parameters: {
+            query?: {
+                onlyChanges?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Check"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    findingList: {
+        parameters: {
+            query?: {
+                status?: "OPEN" | "ACKNOWLEDGED" | "RESOLVED";
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfFinding"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    findingAcknowledge: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAcknowledgement"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Finding"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    findingPreview: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OfferedRepairs"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    findingRepair: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChosenRepair"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Finding"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopAuditLatest: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Findings"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimAccountClaimAccount: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AccountClaim"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimAccountRequestClaimLink: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClaimLinkRequest"];
+            };
+        };
+        responses: {
+            202: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimAccountPreviewClaim: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClaimToken"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AccountToClaim"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    authLogin: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Credentials"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["TokenPair"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    authLogout: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RefreshToken"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    resetPasswordReset: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Reset"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    resetPasswordRequest: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Forgotten"];
+            };
+        };
+        responses: {
+            202: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    authRefresh: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RefreshToken"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["TokenPair"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentCarriers: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": string[];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    closureFind: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ClosureView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    closureSet: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewClosure"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ClosureView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    closureRemove: {
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfCampaign"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignCreate: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateCampaign"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Campaign"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignReportReceiptKeys: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": {
+                        [key: string]: unknown;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignOne: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Campaign"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignReportAdmissions: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignReportAudit: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PoolAudit"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimClaim: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ClaimResponse"];
+                };
+            };
+            201: {
+                content: {
+                    "application/json": components["schemas"]["ClaimResponse"];
+                };
+            };
+            202: {
+                content: {
+                    "application/json": components["schemas"]["ClaimResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimMine: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ClaimResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimLeave: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimReceipt: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Receipt"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignClose: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CloseCampaign"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Campaign"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignIssue: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                campaignId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IssueCoupons"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["Campaign"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignResume: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Campaign"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    campaignReportStatistics: {
+        parameters: {
+            path: {
+                campaignId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PoolStatistics"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    ownCouponOwn: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfOwnCoupon"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    giveBackGiveBack: {
+        parameters: {
+            path: {
+                code: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerGroupCustomerGroups: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CustomerGroup"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerGroupCreateGroup: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GroupName"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["CustomerGroup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerGroupRenameGroup: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GroupName"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerGroupDeleteGroup: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerGroupGroupMembers: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["GroupMember"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerGroupChangeGroupMembers: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GroupChange"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerFind_1: {
+        parameters: {
+            query: {
+                q: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FoundCustomer"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerDirectoryCustomerDirectory: {
+        parameters: {
+            query?: {
+                group?: string | null;
+                only?: "CONSENTING" | "NOT_CONSENTING" | "UNCLAIMED" | null;
+                sort?: "NEWEST" | "NAME" | "SPENT" | "LAST_ORDER" | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfListedCustomer"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerClaimsList: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CustomerClaim"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerContact: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Contact"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerEvents: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Participation"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerOrderList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfOrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerOrderPlace: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrder"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerDirectoryCustomerSpending: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Spending"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["UnpaidLimit"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRaise: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewUnpaidLimit"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["UnpaidLimit"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerReset: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    databasesList: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Databases"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    databasesResolve: {
+        parameters: {
+            path: {
+                service: string;
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RewindResolution"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DatabaseState"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    deadLettersSearch: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                topic?: string;
+                status?: "WAITING" | "REDRIVEN" | "DISCARDED";
+                q?: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DeadLetterPage"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    deadLettersDiscard: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Discard"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DeadLetterView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    deadLettersRedrive: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DeadLetterView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfEventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventCreate: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewEvent"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportReceiptKeys: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": {
+                        [key: string]: unknown;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventDelete: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventChange: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EventChange"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportAdmissions: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listDownload: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ListedShare"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listReplace: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewShare"][] | null;
+                "application/octet-stream": string;
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AllocationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listColumns: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FilePreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listGive: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewGrant"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["ShareOrder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listLog: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfLoggedAction"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listPreview: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CheckedList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listSuggest: {
+        parameters: {
+            query?: {
+                months?: number;
+                perCustomer?: number;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SuggestedList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportAudit: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AuditView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    callOffProgress: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CallOffView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    callOffCallOff: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCallOff"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CallOffView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventClose: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportEntries: {
+        parameters: {
+            query?: {
+                outcome?: "ADMITTED" | "WAITING" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "EVENT_NOT_OPEN" | "EVENT_CLOSED";
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfPastEntry"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    entryEnter: {
+        parameters: {
+            header?: {
+                "Queue-Ticket"?: string;
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["NewEntry"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["EntryView"];
+                };
+            };
+            202: {
+                content: {
+                    "application/json": components["schemas"]["EntryView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    entryMine: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EntryView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    entryLeave: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportHolders: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfHolder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportLots: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportLotReceipt: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["LotReceipt"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventOpen: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventPause: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReminderRequest: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReminderCancel: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventResume: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    reviewGroups: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ReviewGroup"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportStatistics: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["StatisticsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    wishAll: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfWish"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    wishMine: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OwnWish"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    wishWish: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewWish"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OwnWish"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    wishWithdraw: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    wishGrant: {
+        parameters: {
+            path: {
+                id: string;
+                wishId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewWish"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Wish"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventWriteOff: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewWriteOff"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    deliveryDeliver: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeliveryNotice"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["DeliveryNotice"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentOffered: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Offered"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerLoginProviders: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["LoginProvider"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    notificationList: {
+        parameters: {
+            query?: {
+                orderId?: string;
+                recipient?: string;
+                status?: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT";
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfMailSummary"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    notificationOwn: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfMailSummary"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    newOrderRecipientFind: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Recipients"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    newOrderRecipientReplace: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Recipients"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Recipients"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    suppressionList: {
+        parameters: {
+            query?: {
+                address?: string;
+                inForce?: boolean;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfSuppression"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    suppressionLift: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Lift"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Suppression"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    notificationResend: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["MailSummary"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    notificationText: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MailText"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openingChecklist: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Checklist"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openingAskAgency: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderStatus"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openingLastMail: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MailTest"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openingSendMail: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTestMail"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["MailTest"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openingAskProvider: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderStatus"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderList: {
+        parameters: {
+            query?: {
+                status?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+                page?: number;
+                size?: number;
+                after?: string | null;
+                refunded?: boolean | null;
+                q?: string | null;
+                from?: string | null;
+                until?: string | null;
+                newestFirst?: boolean;
+                scope?: "all";
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfOrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderPlace: {
+        parameters: {
+            header?: {
+                Prefer?: string;
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrder"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentChangeAddress: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddressChange"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Box"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentAdd: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BoxChoice"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    cancellationCancel: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Cancellation"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    reviewClear: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentCollect: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandOver"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentExtensionMoveDeadline: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDeadline"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentDeliver: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentWithdrawDelivery: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentChoose: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewFulfilment"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentPack: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentUnpack: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentPay: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentRequest"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            202: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentExtensionExtend: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentStart: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Start"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["PaymentSession"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    quoteQuote: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewQuote"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentReady: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Place"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentWithdrawReadiness: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    refundRefunds: {
+        parameters: {
+            query?: {
+                all?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["RefundView"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    refundRefund: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewRefund"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["RefundView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    replacementReplacements: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    replacementPlace: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewReplacement"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentShip: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewShipment"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentWithdraw: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    timelineTimeline: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["TimelineEntry"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalOfOrder: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Withdrawals"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalRequest: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Bottles"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Withdrawal"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentDifferenceList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfListed"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    disputeList: {
+        parameters: {
+            query?: {
+                orderId?: string;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfOfOrder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    disputeDecide: {
+        parameters: {
+            path: {
+                orderId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Decision"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    paymentNotificationReceive: {
+        requestBody?: {
+            content: {
+                "application/json": string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openRefundList: {
+        parameters: {
+            query?: {
+                state?: "REQUESTED" | "ACCEPTED" | "HELD" | "FAILED" | "REFUNDED" | "SETTLED" | "CHARGED_BACK";
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfRefund"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openRefundRetry: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Refund"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openRefundSettle: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Settlement"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Refund"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    statementStatement: {
+        parameters: {
+            query: {
+                from: string;
+                until: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentUnder: {
+        parameters: {
+            query: {
+                code: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productSearch: {
+        parameters: {
+            query?: {
+                q?: string | null;
+                partial?: boolean | null;
+                country?: string | null;
+                region?: string | null;
+                grape?: string | null;
+                producer?: string | null;
+                vintage?: string | null;
+                bottleMl?: number | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                minPrice?: number | null;
+                maxPrice?: number | null;
+                available?: boolean | null;
+                forSale?: boolean | null;
+                sort?: string | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FoundProducts"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productAdd: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewProduct"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Product"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    termCountries: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Term"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    termFacet: {
+        parameters: {
+            query: {
+                of: "COUNTRY" | "REGION" | "GRAPE" | "PRODUCER" | "VINTAGE" | "BOTTLE_ML";
+                find?: string | null;
+                size?: number | null;
+                q?: string | null;
+                partial?: boolean | null;
+                country?: string | null;
+                region?: string | null;
+                grape?: string | null;
+                producer?: string | null;
+                vintage?: string | null;
+                bottleMl?: number | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                minPrice?: number | null;
+                maxPrice?: number | null;
+                available?: boolean | null;
+                forSale?: boolean | null;
+                sort?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Choices"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productFileUpload: {
+        parameters: {
+            query?: {
+                dryRun?: boolean;
+            };
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Imported"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importColumns: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FilePreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importAll: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportJob"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importStart: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+                producer?: string | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                country?: string | null;
+                bottleMl?: number | null;
+                price?: number | null;
+                initialStock?: number | null;
+                forSale?: boolean | null;
+                priceFactor?: number | null;
+            };
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["ImportJob"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportJob"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importCancel: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportJob"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importRemarks: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["RemarkedRow"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importPreview: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+                producer?: string | null;
+                type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED" | null;
+                country?: string | null;
+                bottleMl?: number | null;
+                price?: number | null;
+                initialStock?: number | null;
+                forSale?: boolean | null;
+                priceFactor?: number | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportPreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    skuLookupSkus: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SkuLookup"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["WineSku"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    termSuggestions: {
+        parameters: {
+            query: {
+                q: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Suggestions"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    termTerms: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Terms"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    ownTermMissing: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfMissingTerm"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    ownTermList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfOwnTerm"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    ownTermSave: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTerm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OwnTerm"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    ownTermDelete: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Product"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productDelete: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    productChange: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProductChange"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ChangedProduct"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    stockCorrect: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Correction"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["StockView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    stockMovements: {
+        parameters: {
+            query?: {
+                page?: number | null;
+                size?: number | null;
+                after?: number | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfMovementView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    photoReplace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "image/*": string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    photoRemove: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    photoOne: {
+        parameters: {
+            path: {
+                id: string;
+                hash: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "image/jpeg": string;
+                    "image/png": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    photoRemoveOne: {
+        parameters: {
+            path: {
+                id: string;
+                hash: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    photoPutFirst: {
+        parameters: {
+            path: {
+                id: string;
+                hash: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    photoAdd: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "image/*": string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    stockReceive: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StockReceipt"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["StockView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    restockSubscriptionFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["RestockSubscription"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    restockSubscriptionSubscribe: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    restockSubscriptionUnsubscribe: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    stockStock: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["StockView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReminderAll: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["RemindedRelease"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    replenishmentList: {
+        parameters: {
+            query?: {
+                status?: "OPEN" | "ORDERED" | "FULFILLED" | "FAILED";
+                productId?: string;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfReplenishment"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    salesReportSales: {
+        parameters: {
+            query?: {
+                from?: string | null;
+                until?: string | null;
+                eventId?: string | null;
+                limit?: number;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SalesReport"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    restockSubscriptionAll: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SubscribedProduct"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    unsubscribeAsk: {
+        parameters: {
+            query?: {
+                token?: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    unsubscribeUnsubscribe: {
+        parameters: {
+            query?: {
+                token?: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaSearch: {
+        parameters: {
+            query?: {
+                state?: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
+                stuck?: boolean;
+                reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED";
+                q?: string;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfSagaView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaSummary: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SagaSummary"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaFind: {
+        parameters: {
+            path: {
+                orderId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SagaView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaCancel: {
+        parameters: {
+            path: {
+                orderId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Reason"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["SagaView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaPause: {
+        parameters: {
+            path: {
+                orderId: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Note"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["SagaView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaPreview: {
+        parameters: {
+            query: {
+                action: "RETRY" | "CANCEL" | "PAUSE" | "RESUME";
+                reason?: string;
+            };
+            path: {
+                orderId: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PreviewView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaResume: {
+        parameters: {
+            path: {
+                orderId: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Note"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["SagaView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sagaRetry: {
+        parameters: {
+            path: {
+                orderId: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Note"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["SagaView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sesNotificationReceive: {
+        requestBody: {
+            content: {
+                "*/*": string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sessionLogin: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Credentials"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sessionLogout: {
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerLinkProvider: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AccountToLink"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerBeginAtProvider: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderPage"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerReturnFromProvider: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProviderCode"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderLogin"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sessionRefresh: {
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerSignUpWithProvider: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProviderSignUp"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsFind: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveAge: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditAgeForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsChanges: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfSettingsChange"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveDelivery: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditDeliveryForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveLimits: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditLimitsForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveLook: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditLookForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveMerchant: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditMerchantForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveOpening: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditOpeningForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSavePickup: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditPickupForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopPictureUpload: {
+        requestBody: {
+            content: {
+                "image/*": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["UploadedPicture"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsPublishPrivacy: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditLegalTextForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveRegion: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditRegionForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsPublishTerms: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditLegalTextForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveTimesToPay: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditTimesToPayForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveVat: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditVatForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shipmentImportImportFile: {
+        parameters: {
+            query?: {
+                carrier?: string;
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportedShipments"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shipmentImportColumns: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FilePreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopSeller: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ShopView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopPicture: {
+        parameters: {
+            path: {
+                name: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "image/jpeg": string;
+                    "image/png": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopPrivacy: {
+        parameters: {
+            query?: {
+                version?: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["LegalTextView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopTerms: {
+        parameters: {
+            query?: {
+                version?: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["LegalTextView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    staffStaff: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfStaffMember"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    staffInvite: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Invitation"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["StaffMember"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    staffAccept: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Acceptance"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    staffChanges: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfRoleChange"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    staffRemove: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    secondFactorReset: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    fulfilmentStores: {
+        parameters: {
+            query?: {
+                all?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Store"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    todayToday: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Today"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberFind: {
+        parameters: {
+            query: {
+                email: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberSignUp: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignUp"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberConfirmEmail: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Confirmation"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    directoryDirectoryEntries: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WantedEntries"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DirectoryEntry"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    directoryMatchingMembers: {
+        parameters: {
+            query?: {
+                group?: string | null;
+                only?: "CONSENTING" | "NOT_CONSENTING" | "UNCLAIMED" | null;
+                byName?: boolean | null;
+                limit?: number | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["MatchingMembers"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerImportImportCustomers: {
+        parameters: {
+            query?: {
+                group?: string;
+                locale?: string;
+                dryRun?: boolean;
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportedCustomers"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerImportCustomerColumns: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FilePreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberLookUp: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Lookup"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberOwn: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberLeave: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Leave"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberUpdate: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UpdateProfile"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    advertisingDecideOnAdvertising: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AdvertisingWish"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberSendLinkAgain: {
+        responses: {
+            202: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberChangeEmail: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChangeEmail"];
+            };
+        };
+        responses: {
+            202: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    identificationWindow: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["IdentificationWindow"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    identificationIdentify: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Identification"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberLogins: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Login"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerProviderLinks: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderLink"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    providerUnlinkProvider: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Unlink"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordOwnRecord: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CustomerRecord"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    secondFactorState: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["State"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    secondFactorEnrol: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Password"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Enrolment"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    secondFactorRemove: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PasswordAndCode"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    secondFactorConfirm: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Code"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["RecoveryCodes"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberSearch: {
+        parameters: {
+            query: {
+                q: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordDeleteUnclaimed: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordWithdrawConsent: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordBlock: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BlockReason"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordUnblock: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordSendClaimLink: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            202: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordChangeNote: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomerNote"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordCustomerRecord: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CustomerRecord"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalAll: {
+        parameters: {
+            query?: {
+                status?: "REQUESTED" | "REFUNDED" | "ENDED";
+                awaited?: boolean;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfWithdrawal"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalEnd: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalTakeBack: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WithdrawalReceipt"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Withdrawal"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalRefuse: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WithdrawalRefusal"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Withdrawal"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
 }

@@ -1,4 +1,5 @@
 import type { Api } from "./api";
+import type { AnswerOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
 import { observe } from "./clock";
 import { createStore } from "./store";
 import { language } from "./language";
@@ -61,7 +62,8 @@ export const isLoggedIn = () => expiry() !== undefined;
  */
 export async function refresh(seen = expiry()) {
   const refreshOnce = async () => {
-    if (seen !== undefined && seen === expiry()) await send("POST", "/api/session/refresh");
+    if (seen !== undefined && seen === expiry())
+      await send("POST", "/api/session/refresh" satisfies PathFor<"POST">);
   };
   // Browsers do not offer the Web Locks API on plain HTTP, except on localhost.
   await (navigator.locks?.request("session", refreshOnce) ?? refreshOnce());
@@ -101,11 +103,23 @@ async function isOutdated(response: Response) {
 }
 
 /** A text or a file is sent as it is, with its `Content-Type`; everything else as JSON. */
-export type Call = { body?: unknown; headers?: Record<string, string> };
+type Call<Body = unknown> = { body?: Body | undefined; headers?: Record<string, string> };
 
-export async function call<T>(method: string, path: string, options: Call = {}): Promise<T> {
+type Options<Given, Body> = undefined extends Body
+  ? [options?: Call<Given & NoOthers<Given, Body>>]
+  : [options: Call & { body: Given & NoOthers<Given, Body> }];
+
+/** Calls the API. The path decides which methods and bodies compile, and what the answer is. */
+export const call: <M extends Method, P extends PathFor<M>, Body extends BodyOf<M, P>>(
+  method: M,
+  path: P,
+  ...options: Options<Body, BodyOf<M, P>>
+) => Promise<AnswerOf<M, P>> = uncheckedCall;
+
+/** Only for functions like [call], whose own signature checks the path and the body. */
+export async function uncheckedCall(method: Method, path: string, options: Call = {}) {
   const text = await callForText(method, path, options);
-  return (text ? JSON.parse(text) : undefined) as T;
+  return text ? JSON.parse(text) : undefined;
 }
 
 const callForText = async (method: string, path: string, options: Call) =>
@@ -154,10 +168,13 @@ export function failureOf(problem: Problem, retryAfter?: number) {
 
 const JSON_BODY = { "Content-Type": "application/json" };
 
-export const get = <T>(path: string) => call<T>("GET", path);
+export const get = <P extends PathFor<"GET">>(
+  path: P,
+  headers: Record<string, string> = {},
+): Promise<AnswerOf<"GET", P>> => uncheckedCall("GET", path, { headers });
 
-export const getText = (path: string) => callForText("GET", path, {});
+export const getText = (path: PathFor<"GET">) => callForText("GET", path, {});
 
 /** Fetches a file as bytes. Reading it as text would drop the byte order mark that Excel needs. */
-export const getFile = (path: string, type: string) =>
+export const getFile = (path: PathFor<"GET">, type: string) =>
   callForFile("GET", path, { headers: { Accept: type, "Accept-Language": language } });

@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { AnswerOf, PathFor } from "./apiPath";
 import { watch } from "./live";
 import { preloaded } from "./preloaded";
-import { Away, call, Refused, type Problem } from "./session";
+import { Away, get, Refused, type Problem } from "./session";
 
 export type Loaded<T> = {
   data: T | undefined;
@@ -44,11 +45,12 @@ const FINAL = [401, 403, 404, 410];
  * @param isWatched whether changes are pushed over the WebSocket while it is connected, in which
  *   case the page does not poll
  */
-export function useLoaded<T>(
-  path: string | undefined,
-  pace: (data: T) => number | undefined = () => undefined,
+export function useLoaded<P extends PathFor<"GET">>(
+  path: P | "" | undefined,
+  pace: (data: AnswerOf<"GET", P>) => number | undefined = () => undefined,
   isWatched = false,
-): Loaded<T> {
+): Loaded<AnswerOf<"GET", P>> {
+  type T = AnswerOf<"GET", P>;
   const latestPace = useRef(pace);
   latestPace.current = pace;
   const [loaded, setLoaded] = useState<Omit<Loaded<T>, "reload">>({
@@ -85,7 +87,7 @@ export function useLoaded<T>(
       clearTimeout(timer);
       const pushesBefore = pushes;
       try {
-        const data = await call<T>("GET", path, { headers });
+        const data = await get(path, headers);
         // A state that was pushed during the request may be newer than the response, and would not
         // be pushed again. The response is then dropped.
         if (pushes === pushesBefore) take(data);

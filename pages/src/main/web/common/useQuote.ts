@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Api, Order, Quote } from "./api";
+import { apiPath } from "./apiPath";
 import { repeatWhileAway } from "./postOnce";
 import { Away, call, Refused, type Problem } from "./session";
 
@@ -15,7 +16,9 @@ export function useQuote(order: Order, request: Api["NewQuote"] | undefined): An
   useEffect(() => {
     if (!key) return;
     let isCurrent = true;
-    repeatWhileAway(() => call<Quote>("POST", `/api/orders/${order.id}/quotes`, { body: request }))
+    repeatWhileAway(() =>
+      call("POST", apiPath("/api/orders/{id}/quotes", { id: order.id }), { body: request }),
+    )
       .then((quote) => ({ quote }), failureOf)
       .then((it) => isCurrent && setAnswer({ key, ...it }));
     return () => void (isCurrent = false);

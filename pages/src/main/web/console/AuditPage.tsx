@@ -1,10 +1,11 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../common/apiPath";
 import { Failure } from "../common/Failure";
 import { seconds, money } from "../common/format";
 import { get } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
-import type { Check, Findings, PaymentDifference } from "./api";
+import type { Check, PaymentDifference } from "./api";
 import { AuditRule } from "./AuditRule";
 import { Board, Table } from "./Board";
 import { FindingList } from "./FindingList";
@@ -25,7 +26,7 @@ const differenceColumns: Column<PaymentDifference>[] = [
 
 /** Lists the audit's rules with the values that were compared. Broken rules come first. */
 export function AuditPage() {
-  const latest = useLoaded<Findings>("/api/audit/latest", () => 15_000);
+  const latest = useLoaded("/api/audit/latest", () => 15_000);
   const [own, setOwn] = useState<Check[]>();
   const { isBusy, problem, run } = useAction();
   const checks = (own ?? latest.data?.checks ?? []).toSorted(
@@ -35,7 +36,7 @@ export function AuditPage() {
   const title = latest.data ? (broken ? text.broken(broken) : text.allHold) : text.areas.audit;
   const check = (onlyChanges: boolean) =>
     run(async () => {
-      setOwn(await get<Check[]>(onlyChanges ? "/api/audit?onlyChanges=true" : "/api/audit"));
+      setOwn(await get(onlyChanges ? apiPath("/api/audit", { onlyChanges: true }) : "/api/audit"));
       await latest.reload();
     });
   return (
@@ -91,7 +92,7 @@ export function AuditPage() {
       </Section>
       <Rows
         title={text.differences}
-        path="/api/payments/differences?size=20"
+        path={apiPath("/api/payments/differences", { size: 20 })}
         idOf={({ id }) => id}
         columns={differenceColumns}
         none={text.noDifferences}

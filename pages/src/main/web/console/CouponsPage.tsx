@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Campaign } from "../common/api";
+import { apiPath } from "../common/apiPath";
 import { Change } from "../common/Change";
 import { ConfirmButton } from "../common/ConfirmButton";
-import { Field } from "../common/Field";
+import { Field, type Fields } from "../common/Field";
 import { day, number, money } from "../common/format";
 import { instantOf } from "./typedTime";
 import { postOnce } from "../common/postOnce";
@@ -24,10 +25,10 @@ const discountOf = ({ discount }: Campaign) =>
 export function CouponsPage() {
   return (
     <Board title={text.areas.coupons}>
-      <Rows<Campaign>
+      <Rows
         title={text.campaigns}
         span={8}
-        path={`${PATH}?size=25`}
+        path={apiPath("/api/coupon-campaigns", { size: 25 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.name, cell: ({ name }) => name },
@@ -64,8 +65,11 @@ export function CouponsPage() {
           isCumulative
           action={async ({ name, type, value, quantity, minimumSubtotal, validUntil }) => {
             await postOnce(PATH, {
-              name,
-              discount: { type, value: type === "AMOUNT" ? amountOf(value!) : Number(value) },
+              name: name!,
+              discount:
+                type === "AMOUNT"
+                  ? { type, value: amountOf(value!) }
+                  : { type: "PERCENT", value: Number(value) },
               quantity: Number(quantity),
               minimumSubtotal: amountOf(minimumSubtotal!),
               validUntil: instantOf(validUntil!),
@@ -124,7 +128,10 @@ const IssueMore = ({ campaign, update }: ActionProps) => (
     keep={text.keep}
     action={async ({ quantity }) => {
       const more = Number(quantity);
-      await postOnce(`${PATH}/${campaign.id}/issues`, { quantity: more });
+      await postOnce(
+        apiPath("/api/coupon-campaigns/{campaignId}/issues", { campaignId: campaign.id }),
+        { quantity: more },
+      );
       update({ ...campaign, quantity: campaign.quantity + more });
     }}
   >
@@ -139,9 +146,15 @@ const Close = ({ campaign, update }: ActionProps) => (
     title={text.closeCampaignTitle(campaign.name)}
     keep={text.keep}
     class="danger"
-    action={async ({ reason, revoke }) => {
+    action={async ({ reason, revoke }: Fields<"reason" | "revoke">) => {
       const body = { reason, revoke: revoke === "on" };
-      update(await call("POST", `${PATH}/${campaign.id}/close`, { body }));
+      update(
+        await call(
+          "POST",
+          apiPath("/api/coupon-campaigns/{campaignId}/close", { campaignId: campaign.id }),
+          { body },
+        ),
+      );
     }}
   >
     <ol class="preview">

@@ -1,10 +1,12 @@
+import type { Fields } from "../common/Field";
+import { apiPath } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { day, duration, seconds } from "../common/format";
 import { call } from "../common/session";
 import { createStore } from "../common/store";
 import { useLoaded } from "../common/useLoaded";
 import { useEffect } from "preact/hooks";
-import type { Database, Databases } from "./api";
+import type { Database } from "./api";
 import { Reason } from "./Board";
 import { Runbook } from "./Runbook";
 import paths from "./paths.json";
@@ -46,14 +48,18 @@ export function useDatabaseFaults() {
 
 /** Tells administrators, on every page, that a database went back in time or a clock differs. */
 export function DatabaseNotices() {
-  const { data, reload } = useLoaded<Databases>(PATH, () => 10_000);
+  const { data, reload } = useLoaded(PATH, () => 10_000);
   useEffect(() => void (data && known.set(data.databases)), [data]);
   const rewinds = rewound(data?.databases ?? []);
   const clocks = differingClocks(data?.databases ?? []);
 
-  const resolve = async ({ reason }: Record<string, string>) => {
+  const resolve = async ({ reason }: Fields<"reason">) => {
     for (const { service, id } of rewinds) {
-      await call("POST", `${PATH}/${service}/rewinds/${id}/resolution`, { body: { reason } });
+      await call(
+        "POST",
+        apiPath("/api/databases/{service}/rewinds/{id}/resolution", { service, id }),
+        { body: { reason } },
+      );
     }
     await reload();
   };

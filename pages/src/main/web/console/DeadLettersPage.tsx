@@ -1,5 +1,7 @@
 import { useState } from "preact/hooks";
-import type { PageOf } from "../common/api";
+import type { Api } from "../common/api";
+import type { Fields } from "../common/Field";
+import { apiPath, type ParametersOf } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
 import { number } from "../common/format";
@@ -14,10 +16,10 @@ import { Since } from "./Since";
 import { text } from "./text";
 import { Board, Reason } from "./Board";
 
-const PATH = "/api/dead-letters";
+type Search = ParametersOf<"/api/dead-letters">;
 
-const decide = (id: string, decision: "redrive" | "discard", body?: unknown) =>
-  call<DeadLetter>("POST", `${PATH}/${id}/${decision}`, { body });
+const decide = (id: string, decision: "redrive" | "discard", body?: Api["Discard"]) =>
+  call("POST", apiPath(`/api/dead-letters/{id}/${decision}`, { id }), { body });
 
 /** The error comes first, because it determines what to do. */
 export const letterColumns: Column<DeadLetter>[] = [
@@ -67,7 +69,9 @@ function Decision({ letter, update }: { letter: DeadLetter; update: (it: DeadLet
         label={text.discard}
         title={text.discardTitle}
         keep={text.keep}
-        action={async ({ reason }) => update(await decide(letter.id, "discard", { reason }))}
+        action={async ({ reason }: Fields<"reason">) =>
+          update(await decide(letter.id, "discard", { reason }))
+        }
       >
         <p>{text.discardDetail}</p>
         <Reason />
@@ -79,7 +83,7 @@ function Decision({ letter, update }: { letter: DeadLetter; update: (it: DeadLet
 }
 
 export function DeadLettersPage() {
-  const search = useSearch(["status", "q", "topic"], { status: "WAITING" });
+  const search = { status: "WAITING" as const, ...useSearch(["status", "q", "topic"]) };
   return (
     <Board title={text.areas.deadLetters}>
       <SearchForm label={text.find} hint={text.findLetter}>
@@ -94,24 +98,24 @@ export function DeadLettersPage() {
         />
       </SearchForm>
       <Runbook section="dead-letters" />
-      <Rows<DeadLetter>
+      <Rows
         title={text.areas.deadLetters}
-        path={`${PATH}?${search}&size=25`}
+        path={apiPath("/api/dead-letters", { ...search, size: 25 })}
         idOf={({ id }) => id}
         columns={letterColumns}
         none={text.noLetters}
         isPaged
-        aside={search.get("status") === "WAITING" && <All search={search} />}
+        aside={search.status === "WAITING" && <All search={search} />}
       />
     </Board>
   );
 }
 
 /** Redrives or discards all dead letters that match the search, on all pages. */
-function All({ search }: { search: URLSearchParams }) {
+function All({ search }: { search: Search }) {
   const [result, setResult] = useState("");
 
-  const forAll = (decision: "redrive" | "discard") => async (fields: Record<string, string>) => {
+  const forAll = (decision: "redrive" | "discard") => async (fields: Fields<"reason">) => {
     const letters = await matching(search);
     let done = 0;
     let failed = 0;
@@ -154,10 +158,10 @@ function All({ search }: { search: URLSearchParams }) {
   );
 }
 
-async function matching(search: URLSearchParams): Promise<DeadLetter[]> {
+async function matching(search: Search): Promise<DeadLetter[]> {
   const letters: DeadLetter[] = [];
   for (let page = 0; ; page++) {
-    const next = await get<PageOf<DeadLetter>>(`${PATH}?${search}&size=100&page=${page}`);
+    const next = await get(apiPath("/api/dead-letters", { ...search, size: 100, page }));
     letters.push(...next.content);
     if (page + 1 >= next.page.totalPages) return letters;
   }

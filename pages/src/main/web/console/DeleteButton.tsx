@@ -1,10 +1,12 @@
+import type { PathFor } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { call } from "../common/session";
 import { forgetAnswers } from "../common/useLoaded";
 import { goWith } from "./Outcome";
 import { text } from "./text";
 
-type Props = Record<"name" | "path" | "detail", string> & {
+type Props = Record<"name" | "detail", string> & {
+  path: PathFor<"DELETE">;
   /** The page that is shown afterwards. */
   list: string;
 };

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { Api } from "../common/api";
+import type { PathFor } from "../common/apiPath";
 import { fieldsOf } from "../common/Field";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
@@ -18,12 +19,12 @@ export type ChosenFile = {
   body: Blob;
   headers: Record<string, string>;
   /** The parameters `titleRow` and `columns`. */
-  query: Record<string, string>;
+  query: { titleRow: number; columns: string };
 };
 
 type Props = {
-  /** The API path that takes a file and returns its `FilePreview`. */
-  columnsPath: string;
+  /** Returns the API path that takes a file and answers with its `FilePreview`. */
+  columnsPath: (query: { titleRow?: number }) => PathFor<"POST", Preview>;
   label: string;
   hint: string;
   /** The label of each field, by its name in the API. */
@@ -57,9 +58,9 @@ export function FileImport(props: Props) {
   const { isBusy, problem, run } = useAction();
   const words = text.files;
 
-  const show = async (name: string, body: Blob, query = "") => {
+  const show = async (name: string, body: Blob, query: { titleRow?: number } = {}) => {
     const options = { body, headers: HEADERS };
-    setChosen({ name, body, preview: await call("POST", columnsPath + query, options) });
+    setChosen({ name, body, preview: await call("POST", columnsPath(query), options) });
   };
   const open = (file: File) =>
     run(async () => {
@@ -89,7 +90,7 @@ export function FileImport(props: Props) {
   const chooseTitles = (row: string) =>
     run(async () => {
       onChange?.();
-      await show(name, body, `?titleRow=${row}`);
+      await show(name, body, { titleRow: Number(row) });
     });
   const chooseColumn = (field: string, column: number | undefined) => {
     onChange?.();
@@ -232,7 +233,7 @@ const lettersOf = (column: number): string =>
     : lettersOf(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));
 
 const queryOf = ({ titleRow, fields }: Preview) => ({
-  titleRow: String(titleRow),
+  titleRow,
   columns: fields.flatMap(({ name, column }) => (column ? `${name}:${column}` : [])).join(","),
 });
 

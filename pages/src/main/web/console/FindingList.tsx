@@ -1,4 +1,6 @@
 import { useId, useState } from "preact/hooks";
+import type { Fields } from "../common/Field";
+import { apiPath, atVersion } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
 import { deadline, money } from "../common/format";
@@ -11,8 +13,6 @@ import { Reason } from "./Board";
 import { Rows, useSearch, type Column } from "./Rows";
 import { Since } from "./Since";
 import { text } from "./text";
-
-const PATH = "/api/audit/findings";
 
 type Props = { finding: Finding; update: (it: Finding) => void };
 
@@ -58,20 +58,18 @@ const columns: Column<Finding>[] = [
 
 /** The violations that the audit has found, each with its repairs. */
 export function FindingList({ checkedAt }: { checkedAt: string | undefined }) {
-  const search = useSearch(["status"], { status: "OPEN" });
+  const search = { status: "OPEN" as const, ...useSearch(["status"]) };
   return (
-    <Rows<Finding>
+    <Rows
       title={text.findings}
-      // The URL fragment changes with each audit, which reloads the list from scratch. Browsers do
-      // not send fragments to the server.
-      path={`${PATH}?${search}&size=50#${checkedAt}`}
+      path={atVersion(apiPath("/api/audit/findings", { ...search, size: 50 }), checkedAt)}
       idOf={({ id }) => id}
       columns={columns}
       none={text.noFindings}
       aside={
         <nav class="row" aria-label={text.findings}>
           {Object.entries(text.findingStates).map(([status, label]) =>
-            status === search.get("status") ? (
+            status === search.status ? (
               <strong aria-current="true">{label}</strong>
             ) : (
               <a href={`?status=${status}`}>{label}</a>
@@ -85,7 +83,7 @@ export function FindingList({ checkedAt }: { checkedAt: string | undefined }) {
 
 /** Asks for a new preview each time that the dialog opens, and after each failure. */
 function Repair({ finding, update }: Props) {
-  const path = `${PATH}/${finding.id}/repairs`;
+  const path = apiPath("/api/audit/findings/{id}/repairs", { id: finding.id });
   const [offered, setOffered] = useState<OfferedRepairs>();
   const [index, choose] = useState(0);
   const { isBusy, problem, run } = useAction();
@@ -96,12 +94,12 @@ function Repair({ finding, update }: Props) {
     run(async () => {
       setOffered(undefined);
       choose(0);
-      setOffered(await get<OfferedRepairs>(path));
+      setOffered(await get(path));
     });
   const repair = async () => {
     const { service, name, version } = chosen!;
     try {
-      update(await call<Finding>("POST", path, { body: { service, name, version } }));
+      update(await call("POST", path, { body: { service, name, version } }));
     } catch (error) {
       void preview();
       throw error;
@@ -153,9 +151,11 @@ function Repair({ finding, update }: Props) {
 }
 
 function Acknowledge({ finding, update }: Props) {
-  const acknowledge = async ({ reason }: Record<string, string>) =>
+  const acknowledge = async ({ reason }: Fields<"reason">) =>
     update(
-      await call<Finding>("POST", `${PATH}/${finding.id}/acknowledgement`, { body: { reason } }),
+      await call("POST", apiPath("/api/audit/findings/{id}/acknowledgement", { id: finding.id }), {
+        body: { reason },
+      }),
     );
   return (
     <ConfirmButton

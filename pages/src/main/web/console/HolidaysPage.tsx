@@ -1,4 +1,5 @@
-import type { Api, PageOf, SaleEvent } from "../common/api";
+import type { Api } from "../common/api";
+import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { holidays } from "../common/closure";
 import { Failure } from "../common/Failure";
@@ -65,8 +66,8 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
   const { isBusy, problem, run } = useAction();
   const today = dayOf(now());
   const submit = (event: SubmitEvent) => {
-    const { first, last, ko, en } = fieldsOf(event);
-    const dayAfter = new Date(Date.parse(last!) + DAY).toISOString().slice(0, 10);
+    const { first, last, ko, en } = fieldsOf<"first" | "last" | "ko" | "en">(event);
+    const dayAfter = new Date(Date.parse(last) + DAY).toISOString().slice(0, 10);
     const body = {
       from: instantOf(`${first}T00:00`),
       until: instantOf(`${dayAfter}T00:00`),
@@ -124,7 +125,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
  * the shop is closed.
  */
 function Releases({ during: { from, until } }: { during: Closure }) {
-  const all = useLoaded<PageOf<SaleEvent>>("/api/events?size=100").data?.content ?? [];
+  const all = useLoaded(apiPath("/api/events", { size: 100 })).data?.content ?? [];
   const names = all
     .filter(({ status }) => status !== "CLOSED")
     .filter((it) => Date.parse(it.startsAt) < Date.parse(until))

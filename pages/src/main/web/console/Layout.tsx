@@ -1,11 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { Api } from "../common/api";
 import { holidays, useHolidays } from "../common/closure";
 import { fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
 import { Frame } from "../common/Frame";
-import { logInFirst, logOut, type Member } from "../common/member";
+import { logInFirst, logOut } from "../common/member";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
 import { SecondFactor } from "../common/SecondFactor";
@@ -20,17 +19,17 @@ import { text } from "./text";
 
 /** The console. Shows each member of staff the parts that their role allows. */
 export function Layout({ children }: { children: ComponentChildren }) {
-  const { data, problem, isAway } = useLoaded<Member>(isLoggedIn() ? "/api/users/me" : undefined);
+  const { data, problem, isAway } = useLoaded(isLoggedIn() ? "/api/users/me" : undefined);
   const isStranger = !isLoggedIn() || problem !== undefined;
   useEffect(() => void (isStranger && logInFirst()), [isStranger]);
   const factorPath = isLoggedIn() ? "/api/users/me/second-factor" : undefined;
-  const { data: factor, problem: factorProblem } = useLoaded<Api["State"]>(factorPath);
+  const { data: factor, problem: factorProblem } = useLoaded(factorPath);
   // The set-up stays until the page is loaded again, because it shows the recovery codes only once.
   const isSettingUp = useRef(false);
   if (factor?.required && !factor.on) isSettingUp.current = true;
   const isReady = data && (factor || factorProblem) && !isSettingUp.current;
   staff.set(isReady ? data : undefined);
-  const isStaff = isReady && data.role !== undefined && data.role !== "CUSTOMER";
+  const isStaff = isReady && data.role !== "CUSTOMER";
   useHolidays();
   return (
     <Frame

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import type { Api } from "../common/api";
+import type { Fields } from "../common/Field";
+import { apiPath } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
 import { useQuery } from "../common/router";
@@ -7,7 +8,7 @@ import { SearchForm, Select } from "../common/SearchForm";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
-import type { Mail, MailStatus, Suppression } from "./api";
+import type { Mail, MailStatus } from "./api";
 import { NewOrderMails } from "./NewOrderMails";
 import { Rows, useSearch, type Column } from "./Rows";
 import { Runbook } from "./Runbook";
@@ -16,7 +17,6 @@ import { has } from "./staff";
 import { text } from "./text";
 import { Board, Reason } from "./Board";
 
-const PATH = "/api/notifications";
 const RESENDABLE: MailStatus[] = ["SENT", "FAILED", "IN_DOUBT", "SUPPRESSED"];
 
 export const mailColumns: Column<Mail>[] = [
@@ -43,9 +43,11 @@ export const mailColumns: Column<Mail>[] = [
 
 export function MailsPage() {
   const [query] = useQuery();
-  const search = useSearch(["status", "orderId"], { size: "25" });
-  const recipient = query.get("q");
-  if (recipient) search.set("recipient", recipient);
+  const search = {
+    size: 25,
+    ...useSearch(["status", "orderId"]),
+    recipient: query.get("q") || undefined,
+  };
   return (
     <Board title={text.areas.mails}>
       {has() && <NewOrderMails />}
@@ -62,17 +64,17 @@ export function MailsPage() {
       {["FAILED", "IN_DOUBT"].includes(query.get("status") ?? "") && (
         <Runbook section="mails-do-not-leave" />
       )}
-      <Rows<Mail>
+      <Rows
         title={text.areas.mails}
-        path={`${PATH}?${search}`}
+        path={apiPath("/api/notifications", search)}
         idOf={({ id }) => id}
         columns={mailColumns}
         none={text.noMails}
         isPaged
       />
-      <Rows<Suppression>
+      <Rows
         title={text.suppressed}
-        path={`${PATH}/suppressions?inForce=true&size=25`}
+        path={apiPath("/api/notifications/suppressions", { inForce: true, size: 25 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.recipient, cell: ({ address }) => address },
@@ -88,9 +90,15 @@ export function MailsPage() {
                   label={text.lift}
                   title={text.liftTitle(suppression.address)}
                   keep={text.keep}
-                  action={async (body) =>
+                  action={async (body: Fields<"reason">) =>
                     update(
-                      await call("POST", `${PATH}/suppressions/${suppression.id}/lift`, { body }),
+                      await call(
+                        "POST",
+                        apiPath("/api/notifications/suppressions/{id}/lift", {
+                          id: suppression.id,
+                        }),
+                        { body },
+                      ),
                     )
                   }
                 >
@@ -110,7 +118,9 @@ export function MailsPage() {
 /** Loads the mail's text only when staff unfold it. */
 function Content({ mail }: { mail: Mail }) {
   const [isOpen, setOpen] = useState(false);
-  const { data } = useLoaded<Api["MailText"]>(isOpen ? `${PATH}/${mail.id}/text` : undefined);
+  const { data } = useLoaded(
+    isOpen ? apiPath("/api/notifications/{id}/text", { id: mail.id }) : undefined,
+  );
   return (
     <>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -145,7 +155,9 @@ function Resend({ mail, update }: { mail: Mail; update: (mail: Mail) => void }) 
         type="button"
         aria-disabled={isBusy}
         onClick={() =>
-          void run(async () => update(await call<Mail>("POST", `${PATH}/${mail.id}/resend`)))
+          void run(async () =>
+            update(await call("POST", apiPath("/api/notifications/{id}/resend", { id: mail.id }))),
+          )
         }
       >
         {text.resend}

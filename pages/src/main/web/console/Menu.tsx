@@ -17,7 +17,7 @@ export function Menu() {
   const { pathname } = url.use();
   const [isOpen, setOpen] = useState(false);
   useEffect(() => setOpen(false), [pathname]);
-  const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
+  const offered = useLoaded("/api/fulfilment").data;
   const groups = GROUPS.map((group) => ({ group, entries: entriesOf(group, offered) })).filter(
     ({ entries }) => entries.length > 0,
   );

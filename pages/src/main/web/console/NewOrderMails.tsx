@@ -1,4 +1,3 @@
-import type { Api } from "../common/api";
 import { Change } from "../common/Change";
 import { Field } from "../common/Field";
 import { call } from "../common/session";
@@ -10,7 +9,7 @@ const PATH = "/api/notifications/new-order-recipients";
 
 /** The staff addresses that get a mail for each paid order. */
 export function NewOrderMails() {
-  const { data, reload } = useLoaded<Api["Recipients"]>(PATH);
+  const { data, reload } = useLoaded(PATH);
   if (!data) return null;
   const save = async ({ addresses }: Record<string, string>) => {
     await call("PUT", PATH, { body: { addresses: addresses!.split(",").filter(Boolean) } });

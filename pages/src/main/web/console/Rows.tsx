@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { PageOf } from "../common/api";
+import { atPage, entered, type ListPath, type RowOf } from "../common/apiPath";
 import { announce } from "../common/announce";
 import { number } from "../common/format";
 import { useQuery } from "../common/router";
@@ -22,11 +23,11 @@ export type Column<T> = {
   isAmount?: boolean;
 };
 
-type Props<T> = {
+type Props<P, T> = {
   title: string;
   span?: number;
   /** The path of a paged list of the API. */
-  path: string;
+  path: P;
   /** The loaded list, if the caller loads it itself. */
   loaded?: Loaded<PageOf<T>>;
   idOf: (row: T) => string;
@@ -40,24 +41,18 @@ type Props<T> = {
   aside?: ComponentChildren;
 };
 
-/**
- * Turns the named parameters of the page's URL into a query for the API, and adds those in
- * `always`.
- */
-export function useSearch(names: string[], always: Record<string, string> = {}): URLSearchParams {
-  const [query] = useQuery();
-  const found = names.map((name) => [name, query.get(name)]).filter(([, value]) => value);
-  return new URLSearchParams({ ...always, ...Object.fromEntries(found) });
-}
+/** Takes the named parameters of the page's URL, for a query of the API. */
+export const useSearch = <Name extends string>(names: Name[]) => entered(useQuery()[0], names);
 
 /** A list that is kept up to date without moving the rows: changed rows stay in their place, and
  * new ones are shown on request. */
-export function Rows<T>(props: Props<T>) {
+export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
+  type T = RowOf<P>;
   const { title, span, path, idOf, columns, none, isPaged = false, isTop, aside } = props;
   const [query] = useQuery();
   const page = isPaged ? Number(query.get("page") ?? 0) : 0;
-  const search = page ? `${path}&page=${page}` : path;
-  const own = useLoaded<PageOf<T>>(props.loaded ? undefined : search, () => PACE);
+  const search = page ? atPage(path, page) : path;
+  const own = useLoaded(props.loaded ? undefined : search, () => PACE) as Loaded<PageOf<T>>;
   const { data, isAway } = props.loaded ?? own;
   const [shown, setShown] = useState<{ search: string; rows: T[] }>();
 

@@ -1,9 +1,10 @@
+import type { Api } from "../common/api";
+import { apiPath } from "../common/apiPath";
 import { Change } from "../common/Change";
 import { ConfirmButton } from "../common/ConfirmButton";
-import { Field } from "../common/Field";
+import { Field, type Fields } from "../common/Field";
 
 import { call } from "../common/session";
-import type { Colleague, RoleChange } from "./api";
 import { Rows } from "./Rows";
 import { Section } from "./Section";
 import { Since } from "./Since";
@@ -18,10 +19,10 @@ const ROLES = ["CELLAR", "SUPPORT", "ADMIN"] as const;
 export function StaffPage() {
   return (
     <Board title={text.areas.staff}>
-      <Rows<Colleague>
+      <Rows
         title={text.colleagues}
         span={8}
-        path={`${PATH}?size=100`}
+        path={apiPath("/api/staff", { size: 100 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.name, cell: ({ name }) => name },
@@ -46,7 +47,10 @@ export function StaffPage() {
                     title={text.secondFactor.resetTitle(colleague.email)}
                     keep={text.keep}
                     action={async () => {
-                      await call("DELETE", `${PATH}/${colleague.id}/second-factor`);
+                      await call(
+                        "DELETE",
+                        apiPath("/api/staff/{id}/second-factor", { id: colleague.id }),
+                      );
                       update({ ...colleague, secondFactor: false });
                     }}
                   >
@@ -65,7 +69,7 @@ export function StaffPage() {
                   title={text.removeTitle(colleague.email)}
                   keep={text.keep}
                   action={async () => {
-                    await call("DELETE", `${PATH}/${colleague.id}`);
+                    await call("DELETE", apiPath("/api/staff/{id}", { id: colleague.id }));
                     update({ ...colleague, role: "CUSTOMER", status: "ACTIVE" });
                   }}
                 >
@@ -83,7 +87,9 @@ export function StaffPage() {
           button={text.giveRole}
           done={text.roleGiven}
           isCumulative
-          action={(body) => call("POST", PATH, { body })}
+          action={({ email, role }: Fields<"email" | "role">) =>
+            call("POST", PATH, { body: { email, role: role as Api["Invitation"]["role"] } })
+          }
         >
           <Field name="email" type="email" label={text.address} hint={text.inviteHint} required />
           <fieldset class="stack roles">
@@ -104,9 +110,9 @@ export function StaffPage() {
           </fieldset>
         </Change>
       </Section>
-      <Rows<RoleChange>
+      <Rows
         title={text.roleChanges}
-        path={`${PATH}/changes?size=25`}
+        path={apiPath("/api/staff/changes", { size: 25 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.address, cell: ({ email }) => email ?? text.hasLeft },

@@ -1,8 +1,9 @@
 import type { PageOf } from "../common/api";
+import { apiPath } from "../common/apiPath";
 import { number, seconds, time } from "../common/format";
 import { Page } from "../common/Page";
 import { useLoaded } from "../common/useLoaded";
-import type { DeadLetter, Findings, Mail, Outcome, Summary } from "./api";
+import type { Outcome, Summary } from "./api";
 import { AuditRule } from "./AuditRule";
 import { Chart } from "./Chart";
 import { useDatabaseFaults } from "./Databases";
@@ -21,7 +22,7 @@ const OUTCOMES: [Outcome, 1 | 3 | 4 | 5][] = [
   ["cancelled", 5],
 ];
 
-const LETTERS = "/api/dead-letters?status=WAITING&size=5";
+const LETTERS = apiPath("/api/dead-letters", { status: "WAITING", size: 5 });
 
 const PaymentsLink = ({ faults }: { faults: string[] }) =>
   faults.length > 0 && (
@@ -33,14 +34,17 @@ const PaymentsLink = ({ faults }: { faults: string[] }) =>
 /** Describes what is wrong with the services. Only administrators may make these requests. */
 export function useSystem() {
   const every = (pace: number) => () => pace;
-  const sagas = useLoaded<Summary>("/api/sagas/summary", every(5_000));
-  const letters = useLoaded<PageOf<DeadLetter> & { unavailable: string[] }>(LETTERS, every(10_000));
-  const failed = useLoaded<PageOf<Mail>>("/api/notifications?status=FAILED&size=1", every(10_000));
-  const inDoubt = useLoaded<PageOf<Mail>>(
-    "/api/notifications?status=IN_DOUBT&size=1",
+  const sagas = useLoaded("/api/sagas/summary", every(5_000));
+  const letters = useLoaded(LETTERS, every(10_000));
+  const failed = useLoaded(
+    apiPath("/api/notifications", { status: "FAILED", size: 1 }),
     every(10_000),
   );
-  const audit = useLoaded<Findings>("/api/audit/latest", every(15_000));
+  const inDoubt = useLoaded(
+    apiPath("/api/notifications", { status: "IN_DOUBT", size: 1 }),
+    every(10_000),
+  );
+  const audit = useLoaded("/api/audit/latest", every(15_000));
 
   const open = sagas.data?.open ?? [];
   const stuck = open.reduce((sum, group) => sum + group.stuck, 0);
@@ -121,7 +125,7 @@ export function SystemPage() {
           </ul>
           {audit.data?.ranAt && <p class="soft">{text.checkedAt(seconds(audit.data.ranAt))}</p>}
         </Section>
-        <Rows<DeadLetter>
+        <Rows
           title={text.areas.deadLetters}
           path={LETTERS}
           loaded={letters}

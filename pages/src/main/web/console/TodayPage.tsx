@@ -1,8 +1,9 @@
-import type { PageOf, SaleEvent, Wine } from "../common/api";
+import type { SaleEvent, Api } from "../common/api";
+import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { day, deadline, longDay, money, number, time } from "../common/format";
-import { useLoaded } from "../common/useLoaded";
-import type { Allocation, Replenishment, Today } from "./api";
+import { useLoaded, type Loaded } from "../common/useLoaded";
+import type { Today } from "./api";
 import { Board } from "./Board";
 import { usePaymentFaults } from "./order/PaymentsPage";
 import paths from "./paths.json";
@@ -18,8 +19,8 @@ const words = text.today;
 
 /** The first page: what was sold, and what staff have to do. */
 export function TodayPage() {
-  const today = useLoaded<Today>("/api/today", every(10_000));
-  const events = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", every(10_000)).data?.content;
+  const today = useLoaded("/api/today", every(10_000));
+  const events = useLoaded(apiPath("/api/events", { size: 100 }), every(10_000)).data?.content;
   return (
     <Board title={text.areas.overview} aside={<span class="soft">{longDay(now())}</span>}>
       {may("system") ? (
@@ -95,23 +96,27 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 /** Lists what is waiting for a decision by staff, limited to what this member's role can decide. */
 function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   const pace = every(15_000);
-  const returns = useLoaded<PageOf<unknown>>("/api/withdrawals?awaited=true&size=1", pace);
-  const differences = useLoaded<PageOf<unknown>>(
-    may("audit") ? "/api/payments/differences?size=1" : undefined,
+  const returns = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pace);
+  const differences = useLoaded(
+    may("audit") ? apiPath("/api/payments/differences", { size: 1 }) : undefined,
     pace,
   );
-  const mails = useLoaded<PageOf<unknown>>(
-    may("mails") ? "/api/notifications?status=FAILED&size=1" : undefined,
+  const mails = useLoaded(
+    may("mails") ? apiPath("/api/notifications", { status: "FAILED", size: 1 }) : undefined,
     pace,
   );
-  const allocations = useLoaded<PageOf<Allocation>>(
-    may("allocations") ? "/api/allocations?size=100" : undefined,
+  const allocations = useLoaded(
+    may("allocations") ? apiPath("/api/allocations", { size: 100 }) : undefined,
     pace,
   );
   const payments = usePaymentFaults();
 
   const items: [href: string, label: string][] = [];
-  const count = ({ data }: typeof returns, href: string, label: (count: number) => string) => {
+  const count = (
+    { data }: Loaded<{ page: Api["Page"] }>,
+    href: string,
+    label: (count: number) => string,
+  ) => {
     if (data?.page.totalElements) items.push([href, label(data.page.totalElements)]);
   };
   if (payments.length > 0) items.push([paths.payments, payments.join(", ")]);
@@ -149,16 +154,16 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
 }
 
 function LowStock() {
-  const factory = useLoaded<PageOf<Replenishment>>("/api/replenishments?size=100", () => 30_000);
+  const factory = useLoaded(apiPath("/api/replenishments", { size: 100 }), () => 30_000);
   const orderedFor = (id: string) =>
     factory.data?.content.find(
       ({ productId, status }) => productId === id && status !== "FULFILLED",
     );
   return (
-    <Rows<Wine>
+    <Rows
       title={text.lowStock}
       span={6}
-      path="/api/products?forSale=true&sort=available&size=5"
+      path={apiPath("/api/products", { forSale: true, sort: "available", size: 5 })}
       isTop
       idOf={({ id }) => id}
       columns={[

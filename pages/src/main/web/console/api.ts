@@ -1,8 +1,8 @@
 /** The console's names for the schemas of `docs/openapi.yaml`. */
 
-import type { Api, Narrowed, OrderStatus } from "../common/api";
+import type { Api } from "../common/api";
+import type { paths } from "../common/schemas";
 
-export type Databases = Api["Databases"];
 export type Database = Api["DatabaseState"];
 
 export type Saga = Api["SagaView"];
@@ -18,17 +18,14 @@ export type Today = Api["Today"];
 export type FoundCustomer = Api["FoundCustomer"];
 export type Participation = Api["Participation"];
 export type Attempt = Api["Attempt"];
-export type CustomerClaim = Api["CustomerClaim"];
 
 export type DeadLetter = Api["DeadLetterView"];
 export type Check = Api["Check"];
-export type Findings = Api["Findings"];
 
 export type Finding = Api["Finding"];
 export type OfferedRepairs = Api["OfferedRepairs"];
 export type Mail = Api["MailSummary"];
 export type MailStatus = Mail["status"];
-export type Suppression = Api["Suppression"];
 
 export type PaymentDifference = Api["Listed"];
 export type OpenRefund = Api["Refund"];
@@ -43,25 +40,10 @@ export type Announcement = Api["AnnouncementView"];
 export type AnnouncementDraft = Api["AnnouncementDraft"];
 export type ListedShare = Api["ListedShare"];
 export type CheckedRow = Api["CheckedRow"];
-export type SuggestedList = Api["SuggestedList"];
 export type LoggedAction = Api["LoggedAction"];
 
 export type PoolAudit = Api["AuditView"];
-export type Wish = Api["Wish"];
 
-/** A customer whose bottles of a sale event are set aside. */
-export type Holder = Narrowed<Api["Holder"], { orderStatus: OrderStatus }>;
-
-export type EntryOutcome =
-  | "ADMITTED"
-  | "WAITING"
-  | "SOLD_OUT"
-  | "ALREADY_ENTERED"
-  | "INELIGIBLE"
-  | "EVENT_NOT_OPEN"
-  | "EVENT_CLOSED";
-
-export type PastEntry = Narrowed<Api["PastEntry"], { outcome: EntryOutcome }>;
-
-export type Colleague = Api["StaffMember"];
-export type RoleChange = Api["RoleChange"];
+export type EntryOutcome = NonNullable<
+  NonNullable<paths["/api/events/{id}/entries"]["get"]["parameters"]["query"]>["outcome"]
+>;

@@ -1,8 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { adultCheckTexts } from "../messages/adultCheck";
-import type { IdentificationWindow } from "../common/api";
 import { Failure } from "../common/Failure";
-import { remember, type Member } from "../common/member";
+import { remember } from "../common/member";
 import { Page } from "../common/Page";
 import { inShop } from "../common/router";
 import { call, get, refresh } from "../common/session";
@@ -23,11 +22,11 @@ export function IdentifyPage() {
   const text = adultCheckTexts;
 
   const open = async () => {
-    const { parameters } = await get<IdentificationWindow>(PATH);
+    const { parameters } = await get(PATH);
     setRefusal(await withProvider(() => openIdentification(parameters)));
   };
   const finish = async (token: string) => {
-    remember(await call<Member>("POST", PATH, { body: { token } }));
+    remember(await call("POST", PATH, { body: { token } }));
     await refresh();
     location.replace(inShop(sessionStorage.getItem("then")));
   };

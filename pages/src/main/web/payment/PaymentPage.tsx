@@ -1,12 +1,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { apiPath } from "../common/apiPath";
 import { messages } from "../messages";
 import { accountTexts } from "../messages/account";
 import { orderTexts } from "../messages/orders";
-import type { Order, PaymentSession } from "../common/api";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { money } from "../common/format";
-import type { Member } from "../common/member";
 import { Page } from "../common/Page";
 import { call, get } from "../common/session";
 import { useAction } from "../common/useAction";
@@ -77,14 +76,14 @@ export function PaymentPage({ id }: { id: string }) {
 }
 
 async function prepare(id: string, card: HTMLElement): Promise<Prepared> {
-  const session = await call<PaymentSession>("POST", `/api/orders/${id}/payment-sessions`);
+  const session = await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }));
   const { amount } = session;
   if (session.parameters?.provider === "STRIPE") {
     return { amount, pay: await withProvider(() => prepareStripe(session, card)) };
   }
   const [member, order] = await Promise.all([
-    get<Member>("/api/users/me"),
-    get<Order>(`/api/orders/${id}`),
+    get("/api/users/me"),
+    get(apiPath("/api/orders/{id}", { id })),
   ]);
   return {
     amount,

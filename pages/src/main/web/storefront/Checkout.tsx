@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { messages } from "../messages";
-import type { NewOrder, Order } from "../common/api";
+import type { NewOrder } from "../common/api";
 import { ClosedNotice, holidays } from "../common/closure";
 import { money } from "../common/format";
 import { postOnce } from "../common/postOnce";
@@ -24,7 +24,7 @@ const WAIT_FOR_OUTCOME = { Prefer: "wait=3" };
 /** Places the order and opens its page. */
 export async function placeOrder(order: NewOrder) {
   const body = { ...order, termsVersion: shop.terms };
-  const { id } = await postOnce<Order>("/api/orders", body, WAIT_FOR_OUTCOME);
+  const { id } = await postOnce("/api/orders", body, WAIT_FOR_OUTCOME);
   go(`/orders/${id}`);
 }
 

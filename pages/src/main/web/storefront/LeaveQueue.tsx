@@ -1,9 +1,10 @@
+import type { PathFor } from "../common/apiPath";
 import { messages } from "../messages";
 import { call, Refused } from "../common/session";
 import { ConfirmButton } from "../common/ConfirmButton";
 
 type Props = {
-  place: string;
+  place: PathFor<"DELETE">;
   reload: () => Promise<unknown>;
   text?: Record<"leave" | "leaveTitle" | "leaveDetail" | "stay", string>;
 };

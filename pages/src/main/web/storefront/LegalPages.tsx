@@ -1,3 +1,4 @@
+import { apiPath, entered } from "../common/apiPath";
 import { messages } from "../messages";
 import { language } from "../common/language";
 import { Page } from "../common/Page";
@@ -5,15 +6,13 @@ import { useQuery } from "../common/router";
 import { useLoaded } from "../common/useLoaded";
 import { Unloaded } from "./Unloaded";
 
-type Text = { version: string; versions: string[]; text: { ko: string; en: string } };
-
 export const TermsPage = () => <LegalPage kind="terms" />;
 export const PrivacyPage = () => <LegalPage kind="privacy" />;
 
 /** Shows the merchant's terms or privacy policy, in the current or an earlier version. */
 function LegalPage({ kind }: { kind: "terms" | "privacy" }) {
   const [query] = useQuery();
-  const loaded = useLoaded<Text>(`/api/shop/${kind}?${query}`);
+  const loaded = useLoaded(apiPath(`/api/shop/${kind}`, entered(query, ["version"])));
   if (!loaded.data) return <Unloaded loaded={loaded} />;
 
   const { version, versions, text } = loaded.data;

@@ -1,3 +1,4 @@
+import type { PathFor } from "../common/apiPath";
 import { Failure } from "../common/Failure";
 import { saveFile } from "../common/saveFile";
 import { get } from "../common/session";
@@ -5,7 +6,7 @@ import { shop } from "../common/shop";
 import { useAction } from "../common/useAction";
 
 type Props = {
-  path: string;
+  path: PathFor<"GET", { receipt: string }>;
   label: string;
   /** Is shown if the customer has no such receipt. */
   none: string;
@@ -15,7 +16,7 @@ type Props = {
 export function SaveReceipt({ path, label, none }: Props) {
   const { isBusy, problem, run } = useAction();
   const save = async () => {
-    const { receipt } = await get<{ receipt: string }>(path);
+    const { receipt } = await get(path);
     saveFile(`${shop.shopName}-receipt.txt`, "text/plain", receipt);
   };
   return (

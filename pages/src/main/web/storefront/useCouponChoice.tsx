@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../common/apiPath";
 import { messages } from "../messages";
-import type { Coupon, PageOf } from "../common/api";
 import { now } from "../common/clock";
 import { money } from "../common/format";
 import { isLoggedIn } from "../common/session";
@@ -12,7 +12,7 @@ export type CouponChoice = ReturnType<typeof useCouponChoice>;
 /** The coupon for an order of this amount, and the field to choose it. */
 export function useCouponChoice(subtotal: number) {
   const text = messages.checkout;
-  const coupons = useLoaded<PageOf<Coupon>>(isLoggedIn() ? "/api/coupons?size=100" : undefined);
+  const coupons = useLoaded(isLoggedIn() ? apiPath("/api/coupons", { size: 100 }) : undefined);
   const usable = (coupons.data?.content ?? [])
     .filter(
       ({ used, minimumSubtotal, validFrom, validUntil }) =>

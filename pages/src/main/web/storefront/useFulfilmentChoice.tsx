@@ -1,7 +1,7 @@
 import type { Ref } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../messages";
-import type { Address, Fulfilment, FulfilmentTypes, Store } from "../common/api";
+import type { Address, Fulfilment, FulfilmentTypes } from "../common/api";
 import { money } from "../common/format";
 import { language } from "../common/language";
 import { isLoggedIn } from "../common/session";
@@ -16,8 +16,8 @@ const DELIVERY = "DELIVERY";
  * @param isOpen false if the customer has already chosen, in which case there are no fields
  */
 export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number, isOpen = true) {
-  const stores = useLoaded<Store[]>(isOpen && isLoggedIn() ? "/api/stores" : undefined).data;
-  const offered = useLoaded<FulfilmentTypes>(isOpen ? "/api/fulfilment" : undefined).data;
+  const stores = useLoaded(isOpen && isLoggedIn() ? "/api/stores" : undefined).data;
+  const offered = useLoaded(isOpen ? "/api/fulfilment" : undefined).data;
   const [choice, choose] = useState<string>();
   if (!isOpen || !offered) return { deliveryCost: 0, fields: null };
 
@@ -71,7 +71,7 @@ const costOfDelivery = (offered: FulfilmentTypes, subtotal: number) =>
  * has to pay it. Otherwise it returns 0.
  */
 export function useDeliveryCost(subtotal: number): number {
-  const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
+  const offered = useLoaded("/api/fulfilment").data;
   return offered && !offered.pickup ? costOfDelivery(offered, subtotal) : 0;
 }
 

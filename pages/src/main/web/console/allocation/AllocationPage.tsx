@@ -1,16 +1,16 @@
 import { useState } from "preact/hooks";
-import type { SaleEvent, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { day, longDay, money, number, time } from "../../common/format";
 import { instantOf, minuteOf } from "../typedTime";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import type { Allocation, ListedShare, LoggedAction } from "../api";
+import type { Allocation, ListedShare } from "../api";
 import { Board, Table } from "../Board";
 import { DeleteButton } from "../DeleteButton";
 import { download } from "../download";
@@ -40,15 +40,15 @@ const isRunning = ({ status }: Allocation) =>
 
 /** An allocation: its list, who took what, and what staff can do. */
 export function AllocationPage({ id }: { id: string }) {
-  const path = `/api/events/${id}/allocations`;
-  const loaded = useLoaded<Allocation>(`/api/allocations/${id}`, ({ status }) =>
+  const path = apiPath("/api/events/{id}/allocations", { id });
+  const loaded = useLoaded(apiPath("/api/allocations/{id}", { id }), ({ status }) =>
     status === "ALLOTTING" ? 500 : 5_000,
   );
   // Only the sale event says whether the allocation was called off.
-  const event = useLoaded<SaleEvent>(`/api/events/${id}`, ({ calledOff }) =>
+  const event = useLoaded(apiPath("/api/events/{id}", { id }), ({ calledOff }) =>
     calledOff ? undefined : 5_000,
   );
-  const shares = useLoaded<ListedShare[]>(path, () => 15_000);
+  const shares = useLoaded(path, () => 15_000);
   const [isEditing, setEditing] = useState(false);
   const { problem, run } = useAction();
   const it = loaded.data;
@@ -114,9 +114,9 @@ export function AllocationPage({ id }: { id: string }) {
             <Shares rows={shares.data} />
           ))}
       </Section>
-      <Rows<LoggedAction>
+      <Rows
         title={text.log}
-        path={`${path}/log?size=20`}
+        path={apiPath("/api/events/{id}/allocations/log", { id, size: 20 })}
         idOf={({ number }) => String(number)}
         columns={[
           { title: text.at, cell: ({ at }) => `${day(at)} ${time(at)}` },
@@ -147,7 +147,7 @@ export function AllocationPage({ id }: { id: string }) {
 function Summary({ allocation }: { allocation: Allocation }) {
   const { productId, quantity, price, status, available, startsAt, endsAt, leftover, totals } =
     allocation;
-  const { data: wine } = useLoaded<Wine>(`/api/products/${productId}`);
+  const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const words = text.allocation;
   return (
     <Section title={text.bottles} span={8}>
@@ -187,8 +187,8 @@ function Summary({ allocation }: { allocation: Allocation }) {
 
 function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boolean }) {
   const words = text.allocation;
-  const send = (action: string) => async () => {
-    await call("POST", `/api/events/${allocation.id}/${action}`);
+  const send = (action: "open" | "close") => async () => {
+    await call("POST", apiPath(`/api/events/{id}/${action}`, { id: allocation.id }));
     await reload();
   };
   return (
@@ -222,7 +222,7 @@ function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boole
       )}
       <DeleteButton
         name={allocation.name}
-        path={`/api/events/${allocation.id}`}
+        path={apiPath("/api/events/{id}", { id: allocation.id })}
         detail={text.undo.allocation}
         list={paths.allocations}
       />
@@ -239,7 +239,7 @@ function Changes({ allocation, reload }: Props) {
       ...(fields["endsAt"] !== minuteOf(endsAt) && { endsAt: instantOf(fields["endsAt"]!) }),
       ...(Number(fields["quantity"]) !== quantity && { quantity: Number(fields["quantity"]) }),
     };
-    await call("PATCH", `/api/events/${id}`, { body });
+    await call("PATCH", apiPath("/api/events/{id}", { id }), { body });
     await reload();
   };
   return (
@@ -250,9 +250,9 @@ function Changes({ allocation, reload }: Props) {
           button={words.giveNow}
           done={words.givenNow}
           isCumulative
-          action={async ({ email, quantity }) => {
+          action={async ({ email, quantity }: Fields<"email" | "quantity">) => {
             const body = { email, quantity: Number(quantity) };
-            await postOnce(`/api/events/${id}/allocations/grants`, body);
+            await postOnce(apiPath("/api/events/{id}/allocations/grants", { id }), body);
             await reload();
           }}
         >
@@ -267,7 +267,9 @@ function Changes({ allocation, reload }: Props) {
         button={text.save}
         done={text.saved}
         action={async ({ leftover }) => {
-          await call("PUT", `/api/allocations/${id}/leftover`, { body: leftoverOf(leftover!) });
+          await call("PUT", apiPath("/api/allocations/{id}/leftover", { id }), {
+            body: leftoverOf(leftover!),
+          });
           await reload();
         }}
       >
@@ -279,7 +281,9 @@ function Changes({ allocation, reload }: Props) {
           button={text.save}
           done={words.messageSaved}
           action={async ({ message }) => {
-            await call("PATCH", `/api/events/${id}`, { body: { message: message || null } });
+            await call("PATCH", apiPath("/api/events/{id}", { id }), {
+              body: { message: message || null },
+            });
             await reload();
           }}
         >

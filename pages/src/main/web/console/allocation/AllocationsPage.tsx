@@ -1,4 +1,4 @@
-import type { SaleEvent, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
@@ -38,10 +38,10 @@ export const AllocationState = ({ of: { status, totals } }: { of: Allocation }) 
 export function AllocationsPage() {
   return (
     <Board title={text.areas.allocations}>
-      <Rows<Allocation>
+      <Rows
         title={text.areas.allocations}
         span={8}
-        path="/api/allocations?size=25"
+        path={apiPath("/api/allocations", { size: 25 })}
         idOf={({ id }) => id}
         columns={[
           {
@@ -66,10 +66,10 @@ function Plan() {
   const { isBusy, problem, run } = useAction();
   const words = text.allocation;
   const plan = async (fields: Record<string, string>) => {
-    const { name, productId, quantity, price, startsAt, endsAt, leftover, message } = fields;
-    const { id } = await postOnce<SaleEvent>("/api/events", {
+    const { name, productId = "", quantity, price, startsAt, endsAt, leftover, message } = fields;
+    const { id } = await postOnce("/api/events", {
       kind: "ALLOCATION",
-      name: name || titleOf(await get<Wine>(`/api/products/${productId}`)),
+      name: name || titleOf(await get(apiPath("/api/products/{id}", { id: productId }))),
       productId,
       quantity: Number(quantity),
       ...(price && { price: amountOf(price) }),

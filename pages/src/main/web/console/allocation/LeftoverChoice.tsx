@@ -1,5 +1,5 @@
 import { useId } from "preact/hooks";
-import type { PageOf, SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
 import type { Allocation } from "../api";
 import { text } from "../text";
@@ -14,7 +14,7 @@ export const leftoverOf = (chosen: string): Allocation["leftover"] =>
  */
 export function LeftoverChoice({ of: allocation }: { of?: Allocation }) {
   const id = useId();
-  const events = useLoaded<PageOf<SaleEvent>>(allocation && "/api/events?size=100");
+  const events = useLoaded(allocation && apiPath("/api/events", { size: 100 }));
   const releases = (events.data?.content ?? []).filter(
     ({ productId, status }) => productId === allocation?.productId && status !== "CLOSED",
   );

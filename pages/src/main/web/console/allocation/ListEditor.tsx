@@ -1,10 +1,11 @@
 import { useEffect, useId, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { Field } from "../../common/Field";
 import { day, money, number, time } from "../../common/format";
 import { Away, call, get, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import type { Allocation, CheckedRow, ListedShare, SuggestedList } from "../api";
+import type { Allocation, CheckedRow, ListedShare } from "../api";
 import { Table } from "../Board";
 import { FileFailure } from "../FileFailure";
 import { FileImport, type ChosenFile } from "../FileImport";
@@ -23,25 +24,29 @@ type Props = { allocation: Allocation; shares: ListedShare[]; saved: () => Promi
  * checked before any offer is sent.
  */
 export function ListEditor({ allocation, shares, saved }: Props) {
-  const path = `/api/events/${allocation.id}/allocations`;
   const [list, setList] = useState(() =>
     shares.flatMap(({ email, quantity }) => (email ? `${email}\t${quantity}` : [])).join("\n"),
   );
   const [round, setRound] = useState(0);
-  const checked = useChecked(path, list, round);
+  const checked = useChecked(allocation.id, list, round);
   const id = useId();
   const words = text.allocation;
 
   const suggest = async ({ months, perCustomer }: Record<string, string>) => {
-    const query = new URLSearchParams({ months: months!, perCustomer: perCustomer! });
-    const { rows } = await get<SuggestedList>(`${path}/suggestion?${query}`);
+    const query = { months: Number(months), perCustomer: Number(perCustomer) };
+    const { rows } = await get(
+      apiPath("/api/events/{id}/allocations/suggestion", { id: allocation.id, ...query }),
+    );
     const lines = rows.map((it) => `${it.email}\t${it.quantity}\t${money(it.spent)}`);
     setList([words.suggestedHeader, ...lines].join("\n"));
   };
 
   const takeFile = async ({ query, body, headers }: ChosenFile) => {
-    const preview = `${path}/preview?${new URLSearchParams(query)}`;
-    const { rows } = await call<{ rows: CheckedRow[] }>("POST", preview, { body, headers });
+    const preview = apiPath("/api/events/{id}/allocations/preview", {
+      id: allocation.id,
+      ...query,
+    });
+    const { rows } = await call("POST", preview, { body, headers });
     setList(rows.map(({ email, quantity = "" }) => `${cellOf(email)}\t${quantity}`).join("\n"));
   };
 
@@ -65,7 +70,9 @@ export function ListEditor({ allocation, shares, saved }: Props) {
           </p>
         </div>
         <FileImport
-          columnsPath={`${path}/columns`}
+          columnsPath={(query) =>
+            apiPath("/api/events/{id}/allocations/columns", { id: allocation.id, ...query })
+          }
           label={words.upload}
           hint={words.uploadHint}
           fields={{ email: text.address, quantity: text.bottles }}
@@ -112,17 +119,21 @@ export function ListEditor({ allocation, shares, saved }: Props) {
  *
  * @param round the same list is checked again when this changes
  */
-function useChecked(path: string, list: string, round: number) {
+function useChecked(id: string, list: string, round: number) {
   const [answer, setAnswer] = useState<{ of: string; rows?: CheckedRow[]; problem?: Problem }>();
   useEffect(() => {
     if (!list.trim()) return;
     let isCurrent = true;
     const check = async () => {
       try {
-        const { rows } = await call<{ rows: CheckedRow[] }>("POST", `${path}/preview`, {
-          body: list,
-          headers: CSV,
-        });
+        const { rows } = await call(
+          "POST",
+          apiPath("/api/events/{id}/allocations/preview", { id }),
+          {
+            body: list,
+            headers: CSV,
+          },
+        );
         return { rows };
       } catch (error) {
         if (error instanceof Refused) return { problem: error.problem };
@@ -138,7 +149,7 @@ function useChecked(path: string, list: string, round: number) {
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [path, list, round]);
+  }, [id, list, round]);
   return answer?.of === list ? answer : { rows: undefined, problem: undefined };
 }
 
@@ -156,7 +167,10 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
     // The list is sent as text, because as JSON a list that passed the preview could be too large
     // for a request.
     const body = good.map(({ email, quantity }) => `${cellOf(email)}\t${quantity}`).join("\n");
-    await call("PUT", `/api/events/${allocation.id}/allocations`, { body, headers: CSV });
+    await call("PUT", apiPath("/api/events/{id}/allocations", { id: allocation.id }), {
+      body,
+      headers: CSV,
+    });
     await saved();
   };
 

@@ -1,11 +1,12 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { GroupField, GROUPS, useGroups } from "../customer/groups";
-import { ImportRemarks, IMPORTS } from "../customer/ImportRemarks";
+import { GroupField, useGroups } from "../customer/groups";
+import { ImportRemarks } from "../customer/ImportRemarks";
 import { FileFailure } from "../FileFailure";
 import { text } from "../text";
 
@@ -14,8 +15,8 @@ export function ListFromGroup({ setList }: { setList: (list: string) => void }) 
   const groups = useGroups().data?.filter(({ members }) => members > 0);
   if (!groups?.length) return null;
   const words = text.customerGroups;
-  const fill = async ({ groupId, each }: Record<string, string>) => {
-    const members = await get<Api["GroupMember"][]>(`${GROUPS}/${groupId}/members`);
+  const fill = async ({ groupId, each }: Fields<"groupId" | "each">) => {
+    const members = await get(apiPath("/api/customer-groups/{id}/members", { id: groupId }));
     setList(members.map(({ email }) => `${email}\t${each}`).join("\n"));
   };
   return (
@@ -51,11 +52,11 @@ export function CreateAccounts({
   const create = async () => {
     // Each address stays in its original row, so that the row numbers in the import's remarks match
     // those of the list.
-    const lines = new Array<string>(missing.at(-1)!.row).fill("");
+    const lines = Array.from({ length: missing.at(-1)!.row }, () => "");
     for (const { row, email } of missing) lines[row - 1] = email;
-    const answer = await call<Api["ImportedCustomers"]>(
+    const answer = await call(
       "POST",
-      `${IMPORTS}?titleRow=0&columns=email:1`,
+      apiPath("/api/users/imports", { titleRow: 0, columns: "email:1" }),
       {
         body: lines.join("\n"),
         headers: { "Content-Type": "application/octet-stream" },

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import type { Announcement } from "../api";
@@ -17,8 +18,8 @@ const pace = ({ status, waiting }: Announcement) =>
 
 /** An announcement: its draft, its mail, and its sending. */
 export function AnnouncementPage({ id }: { id: string }) {
-  const path = `/api/announcements/${id}`;
-  const { data: it, problem, reload } = useLoaded<Announcement>(path, pace);
+  const path = apiPath("/api/announcements/{id}", { id });
+  const { data: it, problem, reload } = useLoaded(path, pace);
   const [isEdited, setEdited] = useState(false);
   const [saves, setSaves] = useState(0);
   if (problem) return <Board title={text.notFound} />;
@@ -66,14 +67,14 @@ export function AnnouncementPage({ id }: { id: string }) {
         </Section>
       )}
       <Section title={words.mail} span={7}>
-        <Preview key={saves} path={path} />
+        <Preview key={saves} id={id} />
       </Section>
       {isDraft && (
         <Section title={words.sending}>
           {isEdited ? (
             <p class="notice warning">{words.saveFirst}</p>
           ) : (
-            <SendForm path={path} reload={reload} />
+            <SendForm id={id} reload={reload} />
           )}
         </Section>
       )}

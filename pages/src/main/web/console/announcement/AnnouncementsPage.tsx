@@ -1,7 +1,7 @@
+import { apiPath } from "../../common/apiPath";
 import { day, number, time } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import type { Announcement } from "../api";
 import { Board } from "../Board";
 import paths from "../paths.json";
 import { Rows } from "../Rows";
@@ -21,15 +21,15 @@ export function AnnouncementsPage() {
           draft={sale ? { eventId: sale } : {}}
           button={words.next}
           save={async (draft) => {
-            const { id } = await postOnce<Announcement>("/api/announcements", draft);
+            const { id } = await postOnce("/api/announcements", draft);
             go(`${paths.announcements}/${id}`);
           }}
         />
       </Section>
-      <Rows<Announcement>
+      <Rows
         title={text.areas.announcements}
         span={7}
-        path="/api/announcements?size=25"
+        path={apiPath("/api/announcements", { size: 25 })}
         idOf={({ id }) => id}
         columns={[
           {

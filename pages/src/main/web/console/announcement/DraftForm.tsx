@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import type { Api, PageOf, SaleEvent, Wine } from "../../common/api";
+import type { SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { day, time } from "../../common/format";
@@ -103,9 +104,8 @@ function Texts({ draft, in: it }: { draft: Props["draft"]; in: "ko" | "en" }) {
 }
 
 function SaleChoice({ chosen, choose }: { chosen: string; choose: (about: string) => void }) {
-  const releases = useLoaded<PageOf<SaleEvent>>("/api/events?size=100").data?.content ?? [];
-  const allocations =
-    useLoaded<PageOf<Allocation>>("/api/allocations?size=100").data?.content ?? [];
+  const releases = useLoaded(apiPath("/api/events", { size: 100 })).data?.content ?? [];
+  const allocations = useLoaded(apiPath("/api/allocations", { size: 100 })).data?.content ?? [];
   const words = text.announcement;
   const options = (sales: (SaleEvent | Allocation)[]) =>
     sales
@@ -160,7 +160,7 @@ function Wines({ chosen, choose }: { chosen: string[]; choose: (wines: string[])
 }
 
 function ChosenWine({ id, remove }: { id: string; remove: () => void }) {
-  const wine = useLoaded<Wine>(`/api/products/${id}`).data;
+  const wine = useLoaded(apiPath("/api/products/{id}", { id })).data;
   return (
     <div class="row">
       <strong>{wine && titleOf(wine)}</strong>
@@ -172,7 +172,7 @@ function ChosenWine({ id, remove }: { id: string; remove: () => void }) {
 }
 
 function GroupChoice({ chosen = "" }: { chosen: string | undefined }) {
-  const groups = useLoaded<Api["CustomerGroup"][]>("/api/customer-groups").data;
+  const groups = useLoaded("/api/customer-groups").data;
   const [value, setValue] = useState(chosen);
   const words = text.announcement;
   return (

@@ -1,8 +1,9 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { language } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -10,10 +11,12 @@ import { languageName } from "../languageName";
 import { staff } from "../staff";
 import { text } from "../text";
 
-/** Shows the mail of the announcement at `path` in either language, and sends it as a test. */
-export function Preview({ path }: { path: string }) {
-  const [shown, show] = useState(language.toUpperCase());
-  const { data, problem } = useLoaded<Api["MailPreview"]>(`${path}/preview?language=${shown}`);
+/** Shows the mail of an announcement in either language, and sends it as a test. */
+export function Preview({ id }: { id: string }) {
+  const [shown, show] = useState(language.toUpperCase() as Api["NewAnnouncementTest"]["language"]);
+  const { data, problem } = useLoaded(
+    apiPath("/api/announcements/{id}/preview", { id, language: shown }),
+  );
   const words = text.announcement;
   return (
     <div class="stack">
@@ -35,14 +38,16 @@ export function Preview({ path }: { path: string }) {
             key={shown}
             class="mail-preview"
             title={words.mail}
-            src={`${path}/mail?language=${shown}`}
+            src={apiPath("/api/announcements/{id}/mail", { id, language: shown })}
           />
           <Change
             title={words.test}
             button={words.sendTest}
             done={words.testSent}
-            action={({ address }) =>
-              call("POST", `${path}/tests`, { body: { address, language: shown } })
+            action={({ address }: Fields<"address">) =>
+              call("POST", apiPath("/api/announcements/{id}/tests", { id }), {
+                body: { address, language: shown },
+              })
             }
           >
             <Field

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
@@ -15,8 +16,8 @@ import { text } from "../text";
 type Reload = { reload: () => Promise<void> };
 type Estimate = Api["AnnouncementEstimate"];
 
-const useEstimate = (path: string, sendAt: string | undefined) =>
-  useLoaded<Estimate>(`${path}/estimate${sendAt ? `?sendAt=${sendAt}` : ""}`, () => 15_000);
+const useEstimate = (id: string, sendAt: string | undefined) =>
+  useLoaded(apiPath("/api/announcements/{id}/estimate", { id, sendAt }), () => 15_000);
 
 const roundedUp = (seconds: number) => (seconds > 60 ? Math.ceil(seconds / 60) * 60 : seconds);
 
@@ -42,11 +43,11 @@ function EstimateText({ of: it }: { of: Estimate }) {
   );
 }
 
-/** Sends the draft at `path` now, or at a chosen time. */
-export function SendForm({ path, reload }: { path: string } & Reload) {
+/** Sends a draft now, or at a chosen time. */
+export function SendForm({ id, reload }: { id: string } & Reload) {
   const [typed, setTyped] = useState("");
   const sendAt = typed ? instantOf(typed) : undefined;
-  const { data: estimate, problem } = useEstimate(path, sendAt);
+  const { data: estimate, problem } = useEstimate(id, sendAt);
   const words = text.announcement;
   return (
     <div class="stack send-form">
@@ -67,7 +68,9 @@ export function SendForm({ path, reload }: { path: string } & Reload) {
               keep={text.keep}
               class="primary"
               action={async () => {
-                await call("PUT", `${path}/sending`, { body: { sendAt } });
+                await call("PUT", apiPath("/api/announcements/{id}/sending", { id }), {
+                  body: { sendAt },
+                });
                 await reload();
               }}
             >
@@ -82,13 +85,12 @@ export function SendForm({ path, reload }: { path: string } & Reload) {
 
 /** Shows the progress of an announcement that is no longer a draft. */
 export function Progress({ of: it, reload }: { of: Announcement } & Reload) {
-  const path = `/api/announcements/${it.id}`;
   const words = text.announcement;
   const stop = async () => {
-    await call("DELETE", `${path}/sending`);
+    await call("DELETE", apiPath("/api/announcements/{id}/sending", { id: it.id }));
     await reload();
   };
-  if (it.status === "SCHEDULED") return <Scheduled path={path} sendAt={it.sendAt!} stop={stop} />;
+  if (it.status === "SCHEDULED") return <Scheduled id={it.id} sendAt={it.sendAt!} stop={stop} />;
 
   const notSent = it.recipients - it.sent - it.waiting;
   const figures = { recipients: it.recipients, sent: it.sent, waiting: it.waiting, notSent };
@@ -128,8 +130,8 @@ export function Progress({ of: it, reload }: { of: Announcement } & Reload) {
   );
 }
 
-function Scheduled(props: { path: string; sendAt: string; stop: () => Promise<void> }) {
-  const estimate = useEstimate(props.path, props.sendAt);
+function Scheduled(props: { id: string; sendAt: string; stop: () => Promise<void> }) {
+  const estimate = useEstimate(props.id, props.sendAt);
   const { isBusy, problem, run } = useAction();
   const words = text.announcement;
   return (

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import type { Api, PageOf } from "../../common/api";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
 import { date, money } from "../../common/format";
@@ -36,9 +37,12 @@ export const ListFilters = ({ groups }: { groups: CustomerGroup[] }) => (
 
 /** All customers with what they have spent. The selection stays while the merchant turns pages. */
 export function CustomerList({ groups }: { groups: Loaded<CustomerGroup[]> }) {
-  const path = `/api/customers/directory?${useSearch(["group", "only", "sort", "page"], { size: "50" })}`;
+  const path = apiPath("/api/customers/directory", {
+    size: 50,
+    ...useSearch(["group", "only", "sort", "page"]),
+  });
   // The list is not polled, because sorting it by purchases reads the orders of all customers.
-  const loaded = useLoaded<PageOf<Row>>(path);
+  const loaded = useLoaded(path);
   const [selected, setSelected] = useState<string[]>([]);
   const select = (ids: string[]) =>
     setSelected([...new Set([...selected, ...ids])].slice(0, SELECTED_MAX));
@@ -67,7 +71,7 @@ export function CustomerList({ groups }: { groups: Loaded<CustomerGroup[]> }) {
   );
   return (
     <>
-      <Rows<Row>
+      <Rows
         title={words.title}
         path={path}
         loaded={loaded}

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Member } from "../../common/member";
+import { apiPath } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { Away, get, Refused } from "../../common/session";
 import { text } from "../text";
@@ -21,7 +21,7 @@ function nameOf(id: string): Promise<string> {
 
 async function load(id: string): Promise<string> {
   try {
-    return (await retryWhenLimited(() => get<Member>(`/api/users/${id}`))).name;
+    return (await retryWhenLimited(() => get(apiPath("/api/users/{id}", { id })))).name;
   } catch (error) {
     if (error instanceof Refused && error.problem.status === 404) return text.hasLeft;
     if (!(error instanceof Refused || error instanceof Away)) throw error;

@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
 import type { Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { day, deadline, longDay, money, ordinal, time } from "../../common/format";
-import type { Member } from "../../common/member";
 import { useLoaded } from "../../common/useLoaded";
-import type { CustomerClaim, Mail, Participation } from "../api";
+import type { Participation } from "../api";
 import { Board } from "../Board";
 import { mailColumns } from "../MailsPage";
 import { OrderLink } from "../order/OrdersPage";
@@ -30,7 +30,7 @@ export function CustomerPage({ id }: { id: string }) {
     problem,
     isAway,
     reload,
-  } = useLoaded<Member>(`/api/users/${id}`, () => PACE);
+  } = useLoaded(apiPath("/api/users/{id}", { id }), () => PACE);
   const [placed, setPlaced] = useState(0);
   if (!member && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
   const isUnconfirmed = member && !member.emailConfirmed && !member.unclaimed;
@@ -53,13 +53,13 @@ export function CustomerPage({ id }: { id: string }) {
       {problem && <FormerContact of={id} />}
       <Events of={id} />
       {member && <CustomerRecord of={member} reload={reload} />}
-      <Rows<Order>
+      <Rows
         // A new key renders the list afresh. Otherwise the order that was just placed would wait
         // behind the "+1" button.
         key={placed}
         title={text.areas.orders}
         span={member?.emailConfirmed ? 8 : 12}
-        path={`/api/customers/${id}/orders?size=10`}
+        path={apiPath("/api/customers/{id}/orders", { id, size: 10 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
@@ -90,10 +90,10 @@ export function CustomerPage({ id }: { id: string }) {
         <OrderForCaller customer={member} onPlaced={() => setPlaced(placed + 1)} />
       )}
       {member && (
-        <Rows<Mail>
+        <Rows
           title={text.mails}
           span={8}
-          path={`/api/notifications?${new URLSearchParams({ recipient: member.email, size: "10" })}`}
+          path={apiPath("/api/notifications", { recipient: member.email, size: 10 })}
           idOf={({ id }) => id}
           columns={mailColumns.filter(({ title }) => title !== text.recipient)}
           none={text.noMails}
@@ -118,7 +118,7 @@ function Line({ of: line }: { of: Order["lines"][number] }) {
 }
 
 function Events({ of }: { of: string }) {
-  const { data, isAway } = useLoaded<Participation[]>(`/api/customers/${of}/events`, () => PACE);
+  const { data, isAway } = useLoaded(apiPath("/api/customers/{id}/events", { id: of }), () => PACE);
   return (
     <Section title={words.events} span={8}>
       <ul class="stories">
@@ -165,8 +165,8 @@ function Event({ event }: { event: Participation }) {
 }
 
 function Coupons({ of }: { of: string }) {
-  const { data, isAway } = useLoaded<CustomerClaim[]>(
-    `/api/customers/${of}/claims`,
+  const { data, isAway } = useLoaded(
+    apiPath("/api/customers/{id}/claims", { id: of }),
     () => 3 * PACE,
   );
   return (

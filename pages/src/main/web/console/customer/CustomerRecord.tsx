@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
-import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { date, money, number } from "../../common/format";
 import type { Member } from "../../common/member";
 import { call } from "../../common/session";
@@ -23,9 +23,8 @@ type Props = { of: Member; reload: () => Promise<void> };
 
 /** What the customer has spent, and what the merchant keeps about them. */
 export function CustomerRecord({ of: member, reload }: Props) {
-  const path = `/api/users/${member.id}`;
-  const loaded = useLoaded<Api["CustomerRecord"]>(`${path}/record`);
-  const spending = useLoaded<Api["Spending"]>(`/api/customers/${member.id}/spending`).data;
+  const loaded = useLoaded(apiPath("/api/users/{id}/record", { id: member.id }));
+  const spending = useLoaded(apiPath("/api/customers/{id}/spending", { id: member.id })).data;
   const record = loaded.data;
   const changed = async () => void (await Promise.all([loaded.reload(), reload()]));
   const list = text.customerList;
@@ -61,7 +60,11 @@ export function CustomerRecord({ of: member, reload }: Props) {
           <Change
             title={words.editNote}
             button={words.saveNote}
-            action={(body) => call("PUT", `${path}/note`, { body }).then(changed)}
+            action={(body: Fields<"note">) =>
+              call("PUT", apiPath("/api/users/{id}/note", { id: member.id }), { body }).then(
+                changed,
+              )
+            }
           >
             <TextArea
               name="note"
@@ -93,7 +96,12 @@ export function CustomerRecord({ of: member, reload }: Props) {
             label={words.withdraw}
             title={words.withdrawTitle(member.name)}
             keep={text.keep}
-            action={() => call("DELETE", `${path}/advertising-consent`).then(changed)}
+            action={() =>
+              call(
+                "DELETE",
+                apiPath("/api/users/{id}/advertising-consent", { id: member.id }),
+              ).then(changed)
+            }
           >
             <p>{words.withdrawDetail}</p>
           </ConfirmButton>
@@ -109,7 +117,7 @@ export function CustomerRecord({ of: member, reload }: Props) {
 }
 
 function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocked: boolean }) {
-  const path = `/api/users/${id}/block`;
+  const path = apiPath("/api/users/{id}/block", { id });
   return isBlocked ? (
     <ConfirmButton
       label={words.unblock}
@@ -122,7 +130,7 @@ function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocke
       label={words.block}
       title={words.blockTitle(name)}
       keep={text.keep}
-      action={(body) => call("PUT", path, { body }).then(reload)}
+      action={(body: Fields<"reason">) => call("PUT", path, { body }).then(reload)}
     >
       <p>{words.blockDetail}</p>
       <Field name="reason" label={words.blockReason} maxLength={500} required />
@@ -157,7 +165,7 @@ export function Unclaimed({ of: { id, name } }: { of: Member }) {
   const { isBusy, problem, run } = useAction();
   const [isSent, setSent] = useState(false);
   const send = async () => {
-    await call("POST", `/api/users/${id}/claim-links`);
+    await call("POST", apiPath("/api/users/{id}/claim-links", { id }));
     setSent(true);
   };
   return (
@@ -170,7 +178,7 @@ export function Unclaimed({ of: { id, name } }: { of: Member }) {
         {has("ADMIN") && (
           <DeleteButton
             name={name}
-            path={`/api/users/${id}`}
+            path={apiPath("/api/users/{id}", { id })}
             detail={words.deleteDetail}
             list="/console/customers"
           />

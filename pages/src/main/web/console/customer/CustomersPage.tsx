@@ -1,6 +1,5 @@
-import type { Order, PageOf } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
-import type { Member } from "../../common/member";
 import { useQuery } from "../../common/router";
 import { SearchForm } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
@@ -43,14 +42,13 @@ export function CustomersPage() {
 }
 
 function Found({ q }: { q: string }) {
-  const search = new URLSearchParams({ q });
-  const ordersPath = `/api/orders?scope=all&size=10&${search}`;
-  const accounts = useLoaded<Member[]>(`/api/users/search?${search}`);
-  const recipients = useLoaded<FoundCustomer[]>(`/api/customers?${search}`);
+  const ordersPath = apiPath("/api/orders", { scope: "all", size: 10, q });
+  const accounts = useLoaded(apiPath("/api/users/search", { q }));
+  const recipients = useLoaded(apiPath("/api/customers", { q }));
   // The search for orders reads all orders, so it is skipped if the text is a customer's name or
   // email address.
   const mayBeOrder = !q.includes("@") && (/\d/.test(q) || accounts.data?.length === 0);
-  const orders = useLoaded<PageOf<Order>>(mayBeOrder ? ordersPath : undefined);
+  const orders = useLoaded(mayBeOrder ? ordersPath : undefined);
   const asked = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
   const lists = [accounts, recipients];
   const found = new Map<string, Partial<FoundCustomer>>(
@@ -95,7 +93,7 @@ function Found({ q }: { q: string }) {
         </Section>
       )}
       {hasOrders && (
-        <Rows<Order>
+        <Rows
           title={text.areas.orders}
           path={ordersPath}
           loaded={orders}
@@ -109,7 +107,7 @@ function Found({ q }: { q: string }) {
             { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
           ]}
           none={text.noOrders}
-          aside={<a href={`/console/orders?${search}`}>{text.all}</a>}
+          aside={<a href={`/console/orders?${new URLSearchParams({ q })}`}>{text.all}</a>}
         />
       )}
     </>

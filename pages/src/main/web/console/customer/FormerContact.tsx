@@ -1,4 +1,4 @@
-import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
 import { text } from "../text";
 
@@ -7,7 +7,7 @@ import { text } from "../text";
  * while it may owe the customer money.
  */
 export function FormerContact({ of: id }: { of: string }) {
-  const { data: contact } = useLoaded<Api["Contact"]>(`/api/customers/${id}/contact`);
+  const { data: contact } = useLoaded(apiPath("/api/customers/{id}/contact", { id }));
   if (!contact) return null;
   return (
     <p class="notice">

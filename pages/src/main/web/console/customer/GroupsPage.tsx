@@ -1,6 +1,7 @@
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { number } from "../../common/format";
 import { call } from "../../common/session";
 import { Board, Table } from "../Board";
@@ -45,7 +46,11 @@ export function GroupsPage() {
                       label={words.rename}
                       title={words.renameTitle(name)}
                       keep={text.keep}
-                      action={(body) => call("PUT", `${GROUPS}/${id}`, { body }).then(reload)}
+                      action={(body: Fields<"name">) =>
+                        call("PUT", apiPath("/api/customer-groups/{id}", { id }), { body }).then(
+                          reload,
+                        )
+                      }
                     >
                       <Name value={name} />
                     </ConfirmButton>
@@ -53,7 +58,9 @@ export function GroupsPage() {
                       label={text.undo.delete}
                       title={text.undo.title(name)}
                       keep={text.keep}
-                      action={() => call("DELETE", `${GROUPS}/${id}`).then(reload)}
+                      action={() =>
+                        call("DELETE", apiPath("/api/customer-groups/{id}", { id })).then(reload)
+                      }
                     >
                       <p>{words.deleteDetail}</p>
                     </ConfirmButton>
@@ -72,7 +79,7 @@ export function GroupsPage() {
           title={words.create}
           button={words.createNow}
           isCumulative
-          action={(body) => call("POST", GROUPS, { body }).then(reload)}
+          action={(body: Fields<"name">) => call("POST", GROUPS, { body }).then(reload)}
         >
           <Name />
         </Change>

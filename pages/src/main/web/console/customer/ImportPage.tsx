@@ -1,5 +1,6 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath, entered } from "../../common/apiPath";
 import { Field } from "../../common/Field";
 import { number } from "../../common/format";
 import { call } from "../../common/session";
@@ -11,7 +12,7 @@ import { FileImport, type ChosenFile } from "../FileImport";
 import { Section } from "../Section";
 import { text } from "../text";
 import { useGroups } from "./groups";
-import { ImportRemarks, IMPORTS } from "./ImportRemarks";
+import { ImportRemarks } from "./ImportRemarks";
 
 type Report = Api["ImportedCustomers"];
 
@@ -30,17 +31,17 @@ export function ImportPage() {
   const forget = () => setOutcome(undefined);
 
   const check = async ({ query, body, headers }: ChosenFile, inputs: Record<string, string>) => {
-    const chosen = Object.fromEntries(Object.entries(inputs).filter(([, value]) => value));
-    const path = `${IMPORTS}?${new URLSearchParams({ ...query, ...chosen })}`;
-    const report = await call<Report>("POST", `${path}&dryRun=true`, { body, headers });
-    setOutcome({ report, confirm: () => call("POST", path, { body, headers }) });
+    const chosen = { ...query, ...entered(new URLSearchParams(inputs), ["group", "locale"]) };
+    const send = (dryRun?: true) =>
+      call("POST", apiPath("/api/users/imports", { ...chosen, dryRun }), { body, headers });
+    setOutcome({ report: await send(true), confirm: () => send() });
   };
   return (
     <Board title={text.areas.customerImport}>
       <Section title={words.title} span={8}>
         <p>{words.detail}</p>
         <FileImport
-          columnsPath={`${IMPORTS}/columns`}
+          columnsPath={(query) => apiPath("/api/users/imports/columns", query)}
           label={words.file}
           hint={words.fileHint}
           fields={words.fields}

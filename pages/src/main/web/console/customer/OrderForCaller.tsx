@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { NewOrder, Order, PageOf, Wine } from "../../common/api";
+import type { NewOrder, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { money } from "../../common/format";
@@ -41,7 +42,9 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
       ...(queue && { whenOutOfStock: "RESERVE" }),
     };
     void run(async () => {
-      setPlaced((await postOnce<Order>(`/api/customers/${customer.id}/orders`, body)).id);
+      setPlaced(
+        (await postOnce(apiPath("/api/customers/{id}/orders", { id: customer.id }), body)).id,
+      );
       setLines([]);
       onPlaced();
     });
@@ -99,9 +102,7 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
 }
 
 function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
-  const { data } = useLoaded<PageOf<Wine>>(
-    `/api/products?${new URLSearchParams({ q, forSale: "true", size: "10" })}`,
-  );
+  const { data } = useLoaded(apiPath("/api/products", { q, forSale: true, size: 10 }));
   const wines = data?.content;
   return wines?.length === 0 ? (
     <p class="soft">{text.noWines}</p>
@@ -152,7 +153,7 @@ function LineField({ line, change }: { line: Line; change: (...next: Line[]) => 
 }
 
 function Placed({ id }: { id: string }) {
-  const { data } = useLoaded<Order>(`/api/orders/${id}`, ({ status }) =>
+  const { data } = useLoaded(apiPath("/api/orders/{id}", { id }), ({ status }) =>
     status === "PENDING" ? 500 : undefined,
   );
   return (

@@ -1,4 +1,4 @@
-import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { Field } from "../../common/Field";
 import { day } from "../../common/format";
@@ -15,8 +15,8 @@ const words = text.customers.limit;
  * limit.
  */
 export function UnpaidLimit({ of: id }: { of: string }) {
-  const path = `/api/customers/${id}/unpaid-limit`;
-  const { data, reload } = useLoaded<Api["UnpaidLimit"]>(path);
+  const path = apiPath("/api/customers/{id}/unpaid-limit", { id });
+  const { data, reload } = useLoaded(path);
   if (!data?.shopBottlesMax) return null;
   const { shopBottlesMax, raised } = data;
   return (

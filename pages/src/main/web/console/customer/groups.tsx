@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { number } from "../../common/format";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -9,10 +10,10 @@ export type CustomerGroup = Api["CustomerGroup"];
 
 export const GROUPS = "/api/customer-groups";
 
-export const useGroups = () => useLoaded<CustomerGroup[]>(GROUPS);
+export const useGroups = () => useLoaded(GROUPS);
 
 export const changeMembers = (groupId: string, change: Api["GroupChange"]) =>
-  call("POST", `${GROUPS}/${groupId}/members`, { body: change });
+  call("POST", apiPath("/api/customer-groups/{id}/members", { id: groupId }), { body: change });
 
 type Props = {
   label: string;

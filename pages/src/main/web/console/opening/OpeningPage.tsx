@@ -1,13 +1,14 @@
 import { useEffect } from "preact/hooks";
-import type { Api, PageOf, Wine } from "../../common/api";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { language } from "../../common/language";
-import { type Member, remember } from "../../common/member";
+import { remember } from "../../common/member";
 import { Page } from "../../common/Page";
 import { load } from "../../common/router";
 import { call } from "../../common/session";
-import { shop, type Shop } from "../../common/shop";
+import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import paths from "../paths.json";
@@ -24,13 +25,13 @@ const MAIL = "/api/opening/mail";
  * that is responsible for it.
  */
 export function OpeningPage() {
-  const list = useLoaded<Api["Checklist"]>("/api/opening", () => 3000);
-  const mail = useLoaded<Api["MailTest"]>(MAIL, ({ last }) =>
+  const list = useLoaded("/api/opening", () => 3000);
+  const mail = useLoaded(MAIL, ({ last }) =>
     last?.status === "PENDING" || last?.status === "SENDING" ? 1000 : undefined,
   );
-  const provider = useLoaded<Api["ProviderStatus"]>("/api/opening/payments");
-  const agency = useLoaded<Api["ProviderStatus"]>("/api/opening/identification");
-  const wines = useLoaded<PageOf<Wine>>("/api/products?available=true&size=100");
+  const provider = useLoaded("/api/opening/payments");
+  const agency = useLoaded("/api/opening/identification");
+  const wines = useLoaded(apiPath("/api/products", { available: true, size: 100 }));
   const checklist = list.data;
   if (!checklist) {
     return (
@@ -119,7 +120,7 @@ export function OpeningPage() {
 function AccountLanguage() {
   const { problem, run } = useAction();
   const adopt = async () => {
-    const member = await call<Member>("PATCH", "/api/users/me", { body: { locale: language } });
+    const member = await call("PATCH", "/api/users/me", { body: { locale: language } });
     remember(member);
     staff.set(member);
   };
@@ -130,7 +131,10 @@ function AccountLanguage() {
 function TestMailForm({ onSent }: { onSent: () => Promise<void> }) {
   const { isBusy, problem, run } = useAction();
   const submit = (event: SubmitEvent) => {
-    const body = { address: fieldsOf(event)["address"], language: language.toUpperCase() };
+    const body = {
+      address: fieldsOf<"address">(event).address,
+      language: language.toUpperCase() as Api["NewTestMail"]["language"],
+    };
     void run(() => call("POST", MAIL, { body }).then(onSent));
   };
   return (
@@ -166,7 +170,7 @@ type OpenProps = { checklist: Api["Checklist"]; left: number; onOpened: () => Pr
 function OpenButton({ checklist: { settings }, left, onOpened }: OpenProps) {
   const { isBusy, problem, run } = useAction();
   const isOpened = settings.opening.open;
-  const served = useLoaded<Shop>(isOpened ? "/api/shop" : undefined, () => 500).data;
+  const served = useLoaded(isOpened ? "/api/shop" : undefined, () => 500).data;
   useEffect(() => void (served?.open && load(paths.overview)), [served?.open]);
   const body = { basedOn: settings.version, value: { open: true } };
   const open = () => call("PUT", "/api/settings/opening", { body }).then(onOpened);

@@ -96,7 +96,7 @@ function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: st
 
 /** A wine that a customer could order now. */
 export const orderable = (wines: Loaded<PageOf<Wine>>) =>
-  wines.data?.content.find(({ forSale, available }) => forSale !== false && available > 0);
+  wines.data?.content.find(({ forSale, available }) => forSale && available > 0);
 
 export function firstWines(wines: Loaded<PageOf<Wine>>) {
   if (!wines.data) return checking(wines);

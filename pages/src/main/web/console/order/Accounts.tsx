@@ -1,3 +1,4 @@
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { useAction } from "../../common/useAction";
@@ -20,10 +21,13 @@ export function Accounts() {
   const nextMonth = today.getMonth() + (today.getDate() >= CLOSING_FROM ? 1 : 0);
   const lastDay = new Date(Date.UTC(today.getFullYear(), nextMonth, 0)).toISOString();
   const save = (event: SubmitEvent) => {
-    const { from, until } = fieldsOf(event);
+    const { from, until } = fieldsOf<"from" | "until">(event);
     const file = (event.submitter as HTMLButtonElement).value;
-    const path = file === "orders" ? "/api/orders?scope=all&" : "/api/payments/statement?";
-    void run(() => download(`${path}from=${from}&until=${until}`, `${file}-${from}-${until}.xlsx`));
+    const path =
+      file === "orders"
+        ? apiPath("/api/orders", { scope: "all", from, until })
+        : apiPath("/api/payments/statement", { from, until });
+    void run(() => download(path, `${file}-${from}-${until}.xlsx`));
   };
   return (
     <Section title={text.accounts}>

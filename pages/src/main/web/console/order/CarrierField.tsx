@@ -7,7 +7,7 @@ type Props = { value?: string | undefined; label?: string };
 
 /** Suggests the carriers whose parcels get a link. Any other can be typed. */
 export function CarrierField({ value, label = text.carrier }: Props) {
-  const carriers = useLoaded<string[]>("/api/carriers").data;
+  const carriers = useLoaded("/api/carriers").data;
   const id = useId();
   return (
     <>

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import type { Order, PageOf } from "../../common/api";
+import type { Order } from "../../common/api";
+import { apiPath, atPage } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Parcels } from "../../common/Parcels";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
@@ -20,10 +21,15 @@ const PACE = 5_000;
 
 /** The shipped orders, oldest first. Staff tick those that have arrived and record them together. */
 export function DeliveriesPage() {
-  const search = useOrderSearch([], { scope: "all", status: "SHIPPING", refunded: "false" });
+  const search = {
+    scope: "all",
+    status: "SHIPPING",
+    refunded: false,
+    ...useOrderSearch(),
+  } as const;
   const [query] = useQuery();
-  const path = `/api/orders?${search}&size=50`;
-  const list = useLoaded<PageOf<Order>>(`${path}&page=${query.get("page") ?? 0}`, () => PACE);
+  const path = apiPath("/api/orders", { ...search, size: 50 });
+  const list = useLoaded(atPage(path, Number(query.get("page"))), () => PACE);
   const [ticked, setTicked] = useState<string[]>([]);
   const [delivered, setDelivered] = useState<string[]>([]);
   const [refusals, setRefusals] = useState<Record<string, Problem>>({});
@@ -39,7 +45,7 @@ export function DeliveriesPage() {
   /** A refused order shows the reason in its row, and does not stop the others. */
   const record = async (id: string) => {
     try {
-      await retryWhenLimited(() => call("POST", `/api/orders/${id}/delivery`));
+      await retryWhenLimited(() => call("POST", apiPath("/api/orders/{id}/delivery", { id })));
       setDelivered((before) => [...before, id]);
       return true;
     } catch (error) {
@@ -98,7 +104,7 @@ export function DeliveriesPage() {
         <span role="status">{done}</span>
         <Failure of={problem} />
       </div>
-      <Rows<Order>
+      <Rows
         title={text.inTransit}
         path={path}
         loaded={list}

@@ -1,7 +1,7 @@
-import type { Order, PageOf } from "../../common/api";
+import type { Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { day, money, time } from "../../common/format";
-import type { Member } from "../../common/member";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -19,10 +19,14 @@ export const deadlineOf = ({ respondBy }: Dispute) =>
 
 /** The disputes of an order's payment, with what the shop can give the provider as evidence. */
 export function Disputes({ order }: { order: Order }) {
-  const path = `/api/payments/disputes?orderId=${order.id}`;
-  const { data, reload } = useLoaded<PageOf<Dispute>>(path, () => 15_000);
+  const path = apiPath("/api/payments/disputes", { orderId: order.id });
+  const { data, reload } = useLoaded(path, () => 15_000);
   const decide = (status: Dispute["status"]) => async () => {
-    await call("POST", `/api/payments/disputes/${order.id}/decision`, { body: { status } });
+    await call(
+      "POST",
+      apiPath("/api/payments/disputes/{orderId}/decision", { orderId: order.id }),
+      { body: { status } },
+    );
     await reload();
   };
   return (data?.content ?? []).map((dispute) => (
@@ -62,7 +66,9 @@ export function Disputes({ order }: { order: Order }) {
 }
 
 function Evidence({ order }: { order: Order }) {
-  const customer = useLoaded<Member>(order.customerId && `/api/users/${order.customerId}`).data;
+  const customer = useLoaded(
+    order.customerId && apiPath("/api/users/{id}", { id: order.customerId }),
+  ).data;
   const { shipment, pickup } = order;
   return (
     <>

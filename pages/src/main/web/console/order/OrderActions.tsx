@@ -1,15 +1,9 @@
 import { useState } from "preact/hooks";
-import type {
-  FulfilmentTypes,
-  Order,
-  OrderStatus,
-  Shipment,
-  Store,
-  Withdrawal,
-} from "../../common/api";
+import type { Order, OrderStatus, Shipment, Withdrawal } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { instantOf, minuteOf } from "../typedTime";
 import { language } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
@@ -23,6 +17,7 @@ import { CarrierField } from "./CarrierField";
 import { RefundForm } from "./RefundForm";
 import { ReplacementForm } from "./Replacements";
 import { CustomerMessage, Reason } from "../Board";
+import { takeStep, type Step } from "./takeStep";
 
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
 const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
@@ -33,24 +28,30 @@ type Props = { order: Order; withdrawals: Withdrawal[]; reload: () => Promise<vo
 export function OrderActions({ order, withdrawals, reload }: Props) {
   // The confirmation is shown here, because most forms disappear once they have been sent.
   const [isSaved, setSaved] = useState(false);
-  const post = (action: string) => async (body: unknown) => {
+  const post = async (...step: Step) => {
     setSaved(false);
-    await call("POST", `/api/orders/${order.id}/${action}`, { body });
+    await takeStep(order.id, ...step);
     await reload();
     setSaved(true);
   };
-  const ship = ({ more, isShared, ...first }: Record<string, string>) =>
-    post("shipment")({
+  const ship = ({
+    more,
+    isShared,
+    ...first
+  }: Fields<"carrier" | "trackingNumber" | "more" | "isShared">) =>
+    post("shipment", {
       ...first,
       refuseUsedNumbers: !isShared,
-      moreTrackingNumbers: more!.split("\n").filter((it) => it.trim()),
+      moreTrackingNumbers: more.split("\n").filter((it) => it.trim()),
     });
-  const undo = (step: string) => async () => {
-    await call("DELETE", `/api/orders/${order.id}/${step}`);
+  const undo = (step: Exclude<Step[0], "cancellation">) => async () => {
+    await call("DELETE", apiPath(`/api/orders/{id}/${step}`, { id: order.id }));
     await reload();
   };
   const giveMoreTime = async ({ until }: Record<string, string>) => {
-    await call("PUT", `/api/orders/${order.id}/deadline`, { body: { until: instantOf(until!) } });
+    await call("PUT", apiPath("/api/orders/{id}/deadline", { id: order.id }), {
+      body: { until: instantOf(until!) },
+    });
     await reload();
   };
   const dueAt =
@@ -60,9 +61,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         ? order.paymentDueAt
         : undefined;
   const isPaid = order.status === "PREPARING";
-  const offered = useLoaded<FulfilmentTypes>(
-    isPaid && !order.fulfilment ? "/api/fulfilment" : undefined,
-  ).data;
+  const offered = useLoaded(isPaid && !order.fulfilment ? "/api/fulfilment" : undefined).data;
   const mayGiveOut = has("CELLAR") && !order.hold;
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
@@ -78,13 +77,17 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         <Change
           title={text.confirmContents}
           button={text.contentsAreRight}
-          action={post("packing")}
+          action={() => post("packing", {})}
         >
           <p>{text.contentsChanged}</p>
         </Change>
       )}
       {mayGiveOut && order.status === "PREPARING" && !isSent && (
-        <Change title={text.makeReady} button={text.readyNow} action={post("readiness")}>
+        <Change
+          title={text.makeReady}
+          button={text.readyNow}
+          action={({ storeId }) => post("readiness", { storeId })}
+        >
           <StoreChoice of={order} />
           <p>{text.readyDetail}</p>
         </Change>
@@ -98,7 +101,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         <ChangeAddress order={order} reload={reload} isForStaff />
       )}
       {mayGiveOut && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
-        <Change title={text.pack} button={text.packNow} action={post("packing")}>
+        <Change title={text.pack} button={text.packNow} action={() => post("packing", {})}>
           <p>{text.packDetail}</p>
         </Change>
       )}
@@ -118,7 +121,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         </Change>
       )}
       {has("CELLAR") && order.status === "SHIPPING" && !order.refunded && (
-        <Change title={text.deliver} button={text.deliverNow} action={post("delivery")}>
+        <Change title={text.deliver} button={text.deliverNow} action={() => post("delivery", {})}>
           <p>{text.deliverDetail}</p>
         </Change>
       )}
@@ -172,7 +175,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           title={text.cancelOrder}
           button={text.doActions.CANCEL}
           isDangerous
-          action={post("cancellation")}
+          action={({ reason, message }) => post("cancellation", { reason, message })}
         >
           <p>{order.status === "NOTPAYED" ? text.cancelUnpaid : text.cancelPaid}</p>
           <Reason />
@@ -216,7 +219,7 @@ function ShipmentFields({ of: shipment }: { of?: Shipment | undefined }) {
  * of releases do not have.
  */
 function StoreChoice({ of: order }: { of: Order }) {
-  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
+  const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   if (!stores) return null;
   return (
     <div class="field">

@@ -1,6 +1,6 @@
-import type { Order, Refund, Store, Withdrawals } from "../../common/api";
+import type { Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { day, milliseconds, seconds, time } from "../../common/format";
-import type { Member } from "../../common/member";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import type { LogEntry, Saga } from "../api";
@@ -23,7 +23,7 @@ import { waitsFor } from "./SagasPage";
 import { Track } from "./Track";
 import { Board, Table } from "../Board";
 import { FormerContact } from "../customer/FormerContact";
-import { boxPathOf, type Box } from "../packing/box";
+import { boxPathOf } from "../packing/box";
 import { BoxOrders } from "../packing/BoxOrders";
 
 const PACE = 3_000;
@@ -32,16 +32,19 @@ const SLOW_PACE = 10_000;
 /** An order with its lines, its money, its customer and the actions that staff can take.
  * Administrators can also unfold the steps and messages of its saga. */
 export function OrderPage({ id }: { id: string }) {
-  const saga = useLoaded<Saga>(may("sagas") ? `/api/sagas/${id}` : undefined, () => PACE);
-  const order = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
-  const refunds = useLoaded<Refund[]>(`/api/orders/${id}/refunds?all=true`, () => PACE);
+  const saga = useLoaded(
+    may("sagas") ? apiPath("/api/sagas/{orderId}", { orderId: id }) : undefined,
+    () => PACE,
+  );
+  const order = useLoaded(apiPath("/api/orders/{id}", { id }), () => PACE);
+  const refunds = useLoaded(apiPath("/api/orders/{id}/refunds", { id, all: true }), () => PACE);
   const hasLeft = order.data && GONE_OUT.includes(order.data.status);
-  const returns = useLoaded<Withdrawals>(
-    hasLeft ? `/api/orders/${id}/withdrawals` : undefined,
+  const returns = useLoaded(
+    hasLeft ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined,
     () => SLOW_PACE,
   );
-  const replacements = useLoaded<Order[]>(
-    hasLeft ? `/api/orders/${id}/replacements` : undefined,
+  const replacements = useLoaded(
+    hasLeft ? apiPath("/api/orders/{id}/replacements", { id }) : undefined,
     () => SLOW_PACE,
   );
   const withdrawals = returns.data?.withdrawals ?? [];
@@ -111,12 +114,12 @@ const hasEnded = ({ status }: Order, saga: Saga | undefined) =>
   (!saga || saga.state === "ORDER_CANCELED");
 
 function Facts({ order }: { order: Order }) {
-  const stores = useLoaded<Store[]>(
-    order.fulfilment?.address ? undefined : "/api/stores?all=true",
+  const stores = useLoaded(
+    order.fulfilment?.address ? undefined : apiPath("/api/stores", { all: true }),
   ).data;
-  const { data: box } = useLoaded<Box>(boxPathOf(order), () => PACE);
-  const { data: customer, problem: isGone } = useLoaded<Member>(
-    order.customerId && `/api/users/${order.customerId}`,
+  const { data: box } = useLoaded(boxPathOf(order), () => PACE);
+  const { data: customer, problem: isGone } = useLoaded(
+    order.customerId && apiPath("/api/users/{id}", { id: order.customerId }),
   );
   return (
     <Section

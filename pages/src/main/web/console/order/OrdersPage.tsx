@@ -1,4 +1,4 @@
-import type { Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { SearchForm, Select } from "../../common/SearchForm";
 import type { Saga } from "../api";
@@ -38,7 +38,12 @@ export const OrderLink = ({ id }: { id: string }) => (
 
 /** The orders of all customers, newest first. */
 export function OrdersPage() {
-  const search = useOrderSearch(["status"], { scope: "all", newestFirst: "true", size: "25" });
+  const search = {
+    scope: "all",
+    newestFirst: true,
+    size: 25,
+    ...useOrderSearch(["status"]),
+  } as const;
   return (
     <Board title={text.areas.orders}>
       <SearchForm label={text.find} hint={text.findOrder}>
@@ -48,9 +53,9 @@ export function OrdersPage() {
           options={[["", text.anyState], ...Object.entries(text.orderStates)]}
         />
       </SearchForm>
-      <Rows<Order>
+      <Rows
         title={text.newestOrders}
-        path={`/api/orders?${search}`}
+        path={apiPath("/api/orders", search)}
         idOf={({ id }) => id}
         columns={[
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },

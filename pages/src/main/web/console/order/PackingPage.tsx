@@ -1,5 +1,6 @@
 import { useRef, useState } from "preact/hooks";
-import type { FulfilmentTypes, Order, OrderStatus, Store } from "../../common/api";
+import type { Order, OrderStatus } from "../../common/api";
+import { apiPath, type ParametersOf } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
@@ -22,6 +23,7 @@ import { Destination } from "./Destination";
 import { OrderLink, shortId, winesOf } from "./OrdersPage";
 import { Board } from "../Board";
 import { useOrderSearch } from "./useOrderSearch";
+import { takeStep, type Step } from "./takeStep";
 
 const STATES: OrderStatus[] = ["PREPARING", "READY", "SHIPPING", "DELIVERED", "CANCELLED"];
 
@@ -41,19 +43,20 @@ export function PackingPage() {
   const firstOfBox = useRef<Record<string, string>>({}).current;
   const keyOf = ({ id, boxId }: Order) => (boxId ? (firstOfBox[boxId] ??= id) : id);
   const status = (query.get("status") ?? "PREPARING") as OrderStatus;
-  const search = useOrderSearch([], {
+  const search = {
     scope: "all",
     status,
-    ...(status === "SHIPPING" && { refunded: "false" }),
-  });
-  const isPickupOnly = useLoaded<FulfilmentTypes>("/api/fulfilment").data?.delivery === false;
-  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
+    ...(status === "SHIPPING" && { refunded: false }),
+    ...useOrderSearch(),
+  } as const;
+  const isPickupOnly = useLoaded("/api/fulfilment").data?.delivery === false;
+  const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   const parcels = Object.entries(numbers)
     .map(([id, typed]) => [id, typed.filter((number) => number.trim())] as const)
     .filter(([, typed]) => typed.length > 0);
 
-  const post = async (id: string, action: string, body: unknown) => {
-    const order = await call<Order>("POST", `/api/orders/${id}/${action}`, { body });
+  const post = async (id: string, ...step: Step) => {
+    const order = await takeStep(id, ...step);
     setChanged((before) => ({ ...before, [id]: order }));
   };
   /**
@@ -67,7 +70,7 @@ export function PackingPage() {
       return true;
     } catch (error) {
       if (!(error instanceof Refused) || ![400, 409].includes(error.problem.status)) throw error;
-      const order = await retryWhenLimited(() => get<Order>(`/api/orders/${id}`));
+      const order = await retryWhenLimited(() => get(apiPath("/api/orders/{id}", { id })));
       setChanged((before) => ({ ...before, [id]: order }));
       setRefusals((before) => ({ ...before, [id]: error.problem }));
       if (order.status !== "PREPARING") setNumbers(({ [id]: _, ...rest }) => rest);
@@ -75,11 +78,11 @@ export function PackingPage() {
     }
   };
   const ship = (event: SubmitEvent) => {
-    const { carrier } = fieldsOf(event);
+    const { carrier } = fieldsOf<"carrier">(event);
     setDone("");
     void run(async () => {
       let shipped = 0;
-      for (const [id, [trackingNumber, ...moreTrackingNumbers]] of parcels) {
+      for (const [id, [trackingNumber = "", ...moreTrackingNumbers]] of parcels) {
         const body = { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true };
         if (await attempt(id, () => retryWhenLimited(() => post(id, "shipment", body)))) {
           setNumbers(({ [id]: _, ...rest }) => rest);
@@ -125,7 +128,7 @@ export function PackingPage() {
   };
   return (
     <Board title={text.areas.packing}>
-      {has("CELLAR") && <Steps q={search.get("q")} isPickupOnly={isPickupOnly} />}
+      {has("CELLAR") && <Steps q={search.q} isPickupOnly={isPickupOnly} />}
       <SearchForm label={text.find} hint={text.findOrder}>
         <Select
           name="status"
@@ -133,9 +136,9 @@ export function PackingPage() {
           options={STATES.map((it) => [it === "PREPARING" ? "" : it, text.orderStates[it]])}
         />
       </SearchForm>
-      <Rows<Order>
+      <Rows
         title={text.orderStates[status]}
-        path={`/api/orders?${search}&size=50`}
+        path={apiPath("/api/orders", { ...search, size: 50 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
@@ -189,7 +192,9 @@ export function PackingPage() {
             <button
               class="button"
               type="button"
-              onClick={() => void run(() => download(`/api/orders?${search}`, "orders.xlsx"))}
+              onClick={() =>
+                void run(() => download(apiPath("/api/orders", search), "orders.xlsx"))
+              }
             >
               {text.packingList}
             </button>
@@ -232,19 +237,22 @@ const isToPack = ({ status, fulfilment, packedAt, hold, contentsChangedAt }: Ord
   !contentsChangedAt;
 
 const pack = ({ id }: Order) =>
-  retryWhenLimited(() => call<Order>("POST", `/api/orders/${id}/packing`));
+  retryWhenLimited(() => call("POST", apiPath("/api/orders/{id}/packing", { id })));
 
 /**
  * Marks all orders that the search finds as packed. They are the same orders as in the packing
  * list.
  */
-async function packAll(search: URLSearchParams, packOne: (order: Order) => Promise<unknown>) {
+async function packAll(
+  search: ParametersOf<"/api/orders">,
+  packOne: (order: Order) => Promise<unknown>,
+) {
   for (const order of (await allOrders(search)).filter(isToPack)) await packOne(order);
 }
 
 /** Shows the current status of an order that no longer belongs in the list. */
 function Gone({ id }: { id: string }) {
-  const status = useLoaded<Order>(`/api/orders/${id}`).data?.status;
+  const status = useLoaded(apiPath("/api/orders/{id}", { id })).data?.status;
   if (!status) return null;
   return (
     <span class={`badge ${status === "CANCELLED" ? "danger" : ""}`}>

@@ -1,7 +1,6 @@
-import type { PageOf } from "../../common/api";
+import { apiPath, type ListPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
-import type { Dispute, OpenRefund } from "../api";
 import { Board } from "../Board";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
@@ -15,9 +14,9 @@ import { FailedRefundActions, RefundBadge } from "./Refunds";
 /** Disputed payments, refunds that customers still wait for, and files for the accounts. */
 export const PaymentsPage = () => (
   <Board title={text.areas.payments}>
-    <Rows<Dispute>
+    <Rows
       title={text.disputes}
-      path="/api/payments/disputes?size=100"
+      path={apiPath("/api/payments/disputes", { size: 100 })}
       idOf={({ orderId, id }) => orderId + id}
       columns={[
         { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
@@ -27,9 +26,9 @@ export const PaymentsPage = () => (
       ]}
       none={text.noDisputes}
     />
-    <Rows<OpenRefund>
+    <Rows
       title={text.openRefunds}
-      path="/api/payments/refunds?size=50"
+      path={apiPath("/api/payments/refunds", { size: 50 })}
       idOf={({ id }) => id}
       columns={[
         { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
@@ -55,11 +54,10 @@ export const PaymentsPage = () => (
 
 /** Describes the payment problems that staff have to decide on. */
 export function usePaymentFaults(): string[] {
-  const count = (path: string) =>
-    useLoaded<PageOf<unknown>>(may("payments") ? path : undefined, () => 15_000).data?.page
-      .totalElements ?? 0;
-  const disputes = count("/api/payments/disputes?size=1");
-  const refunds = count("/api/payments/refunds?state=FAILED&size=1");
+  const useCount = (path: ListPath) =>
+    useLoaded(may("payments") ? path : undefined, () => 15_000).data?.page.totalElements ?? 0;
+  const disputes = useCount(apiPath("/api/payments/disputes", { size: 1 }));
+  const refunds = useCount(apiPath("/api/payments/refunds", { state: "FAILED", size: 1 }));
   return [
     disputes > 0 && text.disputed(disputes),
     refunds > 0 && text.refundsFailed(refunds),

@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
 import type { Order, Store } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { deadline } from "../../common/format";
 import { language } from "../../common/language";
-import type { Member } from "../../common/member";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -23,14 +23,14 @@ type Found = { code: string; orders: Order[] };
 export function PickupPage() {
   const [found, setFound] = useState<Found>();
   const { isBusy, problem, run } = useAction();
-  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
+  const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   const find = (event: SubmitEvent) => {
     const code = fieldsOf(event)["code"]!;
     const form = event.currentTarget as HTMLFormElement;
     void run(async () => {
       setFound(undefined);
-      const path = `/api/pickups?${new URLSearchParams({ code })}`;
-      const orders = await get<Order[]>(path);
+      const path = apiPath("/api/pickups", { code });
+      const orders = await get(path);
       setFound({ code, orders });
       // The field is emptied for the next customer.
       if (orders.length > 0) form.reset();
@@ -56,9 +56,9 @@ export function PickupPage() {
       {found?.orders.map((order) => (
         <HandOver key={order.id} order={order} code={found.code} stores={stores} />
       ))}
-      <Rows<Order>
+      <Rows
         title={text.awaitingPickup}
-        path="/api/orders?scope=all&status=READY&size=25"
+        path={apiPath("/api/orders", { scope: "all", status: "READY", size: 25 })}
         idOf={({ id }) => id}
         columns={[
           { title: text.customer, cell: ({ customerId }) => <CustomerName id={customerId} /> },
@@ -83,13 +83,16 @@ type HandOverProps = { order: Order; code: string; stores: Store[] | undefined }
 function HandOver({ order, code, stores }: HandOverProps) {
   const [isDone, setDone] = useState(false);
   const { isBusy, problem, run } = useAction();
-  const customer = useLoaded<Member>(`/api/users/${order.customerId}`).data;
+  const customer = useLoaded(
+    order.customerId && apiPath("/api/users/{id}", { id: order.customerId }),
+  ).data;
   const handOver = (event: SubmitEvent) => {
     event.preventDefault();
     void run(async () => {
-      if (order.contentsChangedAt) await call("POST", `/api/orders/${order.id}/packing`);
+      if (order.contentsChangedAt)
+        await call("POST", apiPath("/api/orders/{id}/packing", { id: order.id }));
       const body = { code, identityChecked: true };
-      await call("POST", `/api/orders/${order.id}/collection`, { body });
+      await call("POST", apiPath("/api/orders/{id}/collection", { id: order.id }), { body });
       setDone(true);
     });
   };

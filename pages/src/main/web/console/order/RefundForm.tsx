@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import type { Order, Refund, Withdrawal } from "../../common/api";
+import type { Order, Withdrawal } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
@@ -41,16 +42,19 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   const repriced =
     quote && otherAmount === undefined ? quote.discountLost + quote.deliveryCostAdded : 0;
 
-  const refund = async ({ reason, message, restock, amountFor }: Record<string, string>) => {
-    const { amount: sum, state } = await postOnce<Refund>(`/api/orders/${order.id}/refunds`, {
-      ...units,
-      amount: otherAmount,
-      ...(amountFor &&
-        (amountFor === DELIVERY ? { forDelivery: true } : { forProductId: amountFor })),
-      reason,
-      ...(message && { message }),
-      restock: restock === "true",
-    });
+  const refund = async ({ reason = "", message, restock, amountFor }: Record<string, string>) => {
+    const { amount: sum, state } = await postOnce(
+      apiPath("/api/orders/{id}/refunds", { id: order.id }),
+      {
+        ...units,
+        amount: otherAmount,
+        ...(amountFor &&
+          (amountFor === DELIVERY ? { forDelivery: true } : { forProductId: amountFor })),
+        reason,
+        ...(message && { message }),
+        restock: restock === "true",
+      },
+    );
     setDone(`${money(sum)}: ${text.refundStates[state]}`);
     clear();
     setTyped("");

@@ -1,6 +1,7 @@
 import type { Refund, RefundState } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { money } from "../../common/format";
 import { call } from "../../common/session";
 import type { OpenRefund } from "../api";
@@ -63,8 +64,8 @@ type FailedProps = { refund: Refund | OpenRefund; done: (refund: OpenRefund) => 
 /** What staff can do about a refund that the provider cannot make. */
 export function FailedRefundActions({ refund: { id, state, amount }, done }: FailedProps) {
   if (state !== "FAILED") return null;
-  const post = (action: string) => async (body: unknown) =>
-    done(await call<OpenRefund>("POST", `/api/payments/refunds/${id}/${action}`, { body }));
+  const post = (action: "retry" | "settlement") => async (body: Fields<"settlement">) =>
+    done(await call("POST", apiPath(`/api/payments/refunds/{id}/${action}`, { id }), { body }));
   return (
     <div class="row">
       <ConfirmButton

@@ -1,6 +1,7 @@
 import type { Withdrawal } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { call } from "../../common/session";
 import { text } from "../text";
 
@@ -12,8 +13,8 @@ export const RefuseReturn = ({ of: { id }, done }: Props) => (
     label={text.refuseReturn}
     title={text.refuseReturnTitle}
     keep={text.keep}
-    action={async (body) =>
-      done(await call<Withdrawal>("POST", `/api/withdrawals/${id}/refusal`, { body }))
+    action={async (body: Fields<"message">) =>
+      done(await call("POST", apiPath("/api/withdrawals/{id}/refusal", { id }), { body }))
     }
   >
     <Field

@@ -1,4 +1,5 @@
 import type { Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { postOnce } from "../../common/postOnce";
 import { Section } from "../Section";
@@ -39,7 +40,7 @@ export function Replacements({ orders }: { orders: Order[] }) {
 export function ReplacementForm({ order, reload }: { order: Order; reload: () => Promise<void> }) {
   const { fields, lines, clear } = useUnitFields(order, text.toReplace);
   const replace = async () => {
-    await postOnce(`/api/orders/${order.id}/replacements`, { lines });
+    await postOnce(apiPath("/api/orders/{id}/replacements", { id: order.id }), { lines });
     clear();
     await reload();
   };

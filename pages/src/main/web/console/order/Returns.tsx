@@ -1,4 +1,5 @@
 import type { Withdrawal } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field } from "../../common/Field";
 import { money } from "../../common/format";
@@ -69,7 +70,7 @@ export const ReturnActions = (props: Props) =>
 /** Takes bottles that were refunded in advance off the list, because they will not come back. */
 function StopWaiting({ of: it, done }: Props) {
   const stop = async () => {
-    await call("DELETE", `/api/withdrawals/${it.id}`);
+    await call("DELETE", apiPath("/api/withdrawals/{id}", { id: it.id }));
     await done({ ...it, refundedInAdvance: false });
   };
   return (
@@ -88,7 +89,9 @@ function ReceiptButton({ of: it, done }: Props) {
       ...(deduction && { deduction: amountOf(deduction) }),
       ...(message && { message }),
     };
-    await done(await call<Withdrawal>("POST", `/api/withdrawals/${it.id}/receipt`, { body }));
+    await done(
+      await call("POST", apiPath("/api/withdrawals/{id}/receipt", { id: it.id }), { body }),
+    );
   };
   return (
     <ConfirmButton

@@ -1,4 +1,4 @@
-import type { Withdrawal } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
 import { text } from "../text";
@@ -9,9 +9,9 @@ import { ReturnActions, ReturnState } from "./Returns";
 /** Lists the wine that customers are returning. */
 export const ReturnsPage = () => (
   <Board title={text.areas.returns}>
-    <Rows<Withdrawal>
+    <Rows
       title={text.toTakeBack}
-      path="/api/withdrawals?awaited=true&size=50"
+      path={apiPath("/api/withdrawals", { awaited: true, size: 50 })}
       idOf={({ id }) => id}
       columns={[
         { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { apiPath, atVersion } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
 import { call } from "../../common/session";
@@ -41,18 +42,21 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
   const [done, setDone] = useState("");
   const { isBusy, problem, run } = useAction();
   const action = chosen && actions.includes(chosen) ? chosen : actions[0];
-  const path = `/api/sagas/${saga.orderId}`;
-  const { data: preview } = useLoaded<Preview>(
-    // The fragment changes with each new state of the saga, which reloads the preview. Browsers do
-    // not send fragments.
-    action && `${path}/preview?action=${action}&reason=#${saga.updatedAt}`,
+  const { orderId } = saga;
+  const { data: preview } = useLoaded(
+    action &&
+      atVersion(
+        apiPath("/api/sagas/{orderId}/preview", { orderId, action, reason: "" }),
+        saga.updatedAt,
+      ),
   );
 
   const submit = (event: SubmitEvent) => {
     const { reason, message } = fieldsOf(event);
     const form = event.currentTarget as HTMLFormElement;
     void run(async () => {
-      const after = await call<Saga>("POST", `${path}/${action!.toLowerCase()}`, {
+      const step = action!.toLowerCase() as Lowercase<SagaAction>;
+      const after = await call("POST", apiPath(`/api/sagas/{orderId}/${step}`, { orderId }), {
         body: { reason, ...(message && { message }) },
       });
       form.reset();

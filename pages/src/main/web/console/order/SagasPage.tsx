@@ -1,4 +1,5 @@
 import type { Reason } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { number } from "../../common/format";
 import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
@@ -25,10 +26,10 @@ export const waitsFor = ({ pendingCommand }: Saga) =>
     : "order-service";
 
 export const Stuck = ({ span }: { span: number }) => (
-  <Rows<Saga>
+  <Rows
     title={text.stuckOrders}
     span={span}
-    path="/api/sagas?stuck=true&size=5"
+    path={apiPath("/api/sagas", { stuck: true, size: 5 })}
     idOf={({ orderId }) => orderId}
     columns={[
       ...ORDER,
@@ -52,7 +53,7 @@ export const Stuck = ({ span }: { span: number }) => (
 /** The orders as the orchestrator sees them. A saga ends when its order is paid or cancelled. */
 export function SagasPage() {
   const [query] = useQuery();
-  const search = useOrderSearch(["state", "reason", "stuck"], { size: "25" });
+  const search = { size: 25, ...useOrderSearch(["state", "reason", "stuck"]) };
   return (
     <Board title={text.areas.sagas}>
       <SearchForm label={text.find} hint={text.findOrder}>
@@ -71,9 +72,9 @@ export function SagasPage() {
           <span>{text.onlyStuck}</span>
         </label>
       </SearchForm>
-      <Rows<Saga>
+      <Rows
         title={text.areas.sagas}
-        path={`/api/sagas?${search}`}
+        path={apiPath("/api/sagas", search)}
         idOf={({ orderId }) => orderId}
         columns={[
           ...ORDER,

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { Away, get, Refused } from "../../common/session";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
@@ -11,16 +11,15 @@ const requests = new Map<string, Promise<void>>();
 const titles = new Map<string, string>();
 
 /**
- * Returns the title of a line's wine. If the line has no Korean title, the catalogue's title is
- * used as soon as it is loaded. Such a line belongs either to an order whose stock was never
- * reserved, or to one that an earlier version stored without the producer.
+ * Returns the title of a line's wine. A line whose stock was never reserved has none, so the
+ * catalogue's title is used as soon as it is loaded.
  */
 export const lineTitleOf = (line: Line) =>
-  (line.nameKo ? undefined : titles.get(line.productId)) ?? orderedTitleOf(line);
+  (line.name ? undefined : titles.get(line.productId)) ?? orderedTitleOf(line);
 
 /** Loads the wines that `lineTitleOf` needs for these lines. */
 export async function loadTitles(lines: Line[]) {
-  for (const { productId } of lines.filter(({ nameKo }) => !nameKo)) {
+  for (const { productId } of lines.filter(({ name }) => !name)) {
     if (!requests.has(productId)) requests.set(productId, load(productId));
     await requests.get(productId);
   }
@@ -28,9 +27,12 @@ export async function loadTitles(lines: Line[]) {
 
 async function load(id: string) {
   try {
-    titles.set(id, titleOf(await retryWhenLimited(() => get<Wine>(`/api/products/${id}`))));
+    titles.set(
+      id,
+      titleOf(await retryWhenLimited(() => get(apiPath("/api/products/{id}", { id })))),
+    );
   } catch (error) {
-    // The line keeps its stored name. After an outage, the next page asks again.
+    // The line stays without a title. After an outage, the next page asks again.
     if (error instanceof Away) requests.delete(id);
     else if (!(error instanceof Refused)) throw error;
   }
@@ -38,7 +40,7 @@ async function load(id: string) {
 
 /** Renders the component again when the titles of these lines are loaded. */
 export function useTitles(lines: Line[]) {
-  const wanted = lines.flatMap(({ productId, nameKo }) => (nameKo ? [] : productId)).join();
+  const wanted = lines.flatMap(({ productId, name }) => (name ? [] : productId)).join();
   const [, setLoaded] = useState("");
   useEffect(() => void loadTitles(lines).then(() => setLoaded(wanted)), [wanted]);
   return lineTitleOf;

@@ -1,4 +1,4 @@
-import type { Member } from "../../common/member";
+import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
 import { useSearch } from "../Rows";
 
@@ -6,12 +6,11 @@ import { useSearch } from "../Rows";
  * Returns the order search in the page's URL as a query for the API. If staff typed a customer's
  * email address, it is replaced by the customer's id, by which orders are found.
  */
-export function useOrderSearch(names: string[], always: Record<string, string>): URLSearchParams {
-  const search = useSearch(["q", ...names], always);
-  const typed = search.get("q")?.trim().toLowerCase() ?? "";
-  const path = `/api/users?${new URLSearchParams({ email: typed })}`;
-  const { data: members } = useLoaded<Member[]>(typed.includes("@") ? path : undefined);
+export function useOrderSearch<Name extends string = never>(names: Name[] = []) {
+  const search = useSearch(["q", ...names]);
+  const typed = search.q?.trim().toLowerCase() ?? "";
+  const path = apiPath("/api/users", { email: typed });
+  const { data: members } = useLoaded(typed.includes("@") ? path : undefined);
   const customer = members?.find(({ email }) => email.toLowerCase() === typed);
-  if (customer) search.set("q", customer.id);
-  return search;
+  return { ...search, q: customer?.id ?? search.q };
 }

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { FulfilmentTypes, Order, PageOf, Store, Wine } from "../../common/api";
+import type { Order, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
-import type { Member } from "../../common/member";
 import { Parcels } from "../../common/Parcels";
-import { call, get } from "../../common/session";
+import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
@@ -18,8 +18,9 @@ import { benchOf, isToGiveOut, nextOf, slipOf, WAITING } from "./orders";
 import { Recipient } from "./Recipient";
 import { ScanField } from "./ScanField";
 import { useTitles } from "../order/lineTitles";
-import { ALONE, boxPathOf, withBox, type Box } from "./box";
+import { ALONE, boxPathOf, withBox } from "./box";
 import { BoxOrders } from "./BoxOrders";
+import { takeStep, type Step } from "../order/takeStep";
 
 const PACE = 3_000;
 
@@ -29,13 +30,15 @@ export function BenchPage({ id }: { id: string }) {
     data: own,
     problem,
     reload: reloadOwn,
-  } = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
-  const others = useLoaded<Box>(boxPathOf(own), () => PACE);
+  } = useLoaded(apiPath("/api/orders/{id}", { id }), () => PACE);
+  const others = useLoaded(boxPathOf(own), () => PACE);
   const box = own?.boxId ? others.data : ALONE;
   const order = own && box && withBox(own, box);
   const reload = () => Promise.all([reloadOwn(), others.reload()]);
-  const customer = useLoaded<Member>(order?.customerId && `/api/users/${order.customerId}`).data;
-  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
+  const customer = useLoaded(
+    order?.customerId && apiPath("/api/users/{id}", { id: order.customerId }),
+  ).data;
+  const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   const action = useAction();
   if (problem) return <Board title={text.noSuchOrder} />;
   if (!order || !box) return <main id="main" class="page" aria-busy="true" />;
@@ -44,8 +47,7 @@ export function BenchPage({ id }: { id: string }) {
    * Runs a step and reloads the order, even after a refusal, so that the page shows its current
    * state.
    */
-  const post = (step: string, body?: unknown) =>
-    void action.run(() => call("POST", `/api/orders/${id}/${step}`, { body }).finally(reload));
+  const post = (...step: Step) => void action.run(() => takeStep(id, ...step).finally(reload));
   const isOpen = isToGiveOut(order);
   return (
     <Board
@@ -84,13 +86,13 @@ export function BenchPage({ id }: { id: string }) {
 const hasCode = ({ sku, lwin, barcode }: Wine, code: string) =>
   [sku, lwin].includes(code) || barcode?.padStart(14, "0") === code.padStart(14, "0");
 
-type Props = { order: Order; post: (step: string, body?: unknown) => void; isBusy: boolean };
+type Props = { order: Order; post: (...step: Step) => void; isBusy: boolean };
 
 function Packing({ order, post, isBusy }: Props) {
   const [counts, setCounts] = useState<Record<string, number>>({});
   const wines = useWines(order);
   const titleOf = useTitles(order.lines);
-  const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
+  const offered = useLoaded("/api/fulfilment").data;
   const way = order.fulfilment?.type;
   const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
   useEffect(() => {
@@ -169,7 +171,9 @@ function useWines({ lines }: Order): Wine[] {
   const [wines, setWines] = useState<Wine[]>([]);
   const { run } = useAction();
   const load = () =>
-    Promise.all(lines.map(({ productId }) => get<Wine>(`/api/products/${productId}`)));
+    Promise.all(
+      lines.map(({ productId }) => get(apiPath("/api/products/{id}", { id: productId }))),
+    );
   useEffect(() => void run(async () => setWines(await load())), []);
   return wines;
 }
@@ -186,9 +190,9 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
 
   const typed = [...new Set(numbers.map((it) => it.trim()).filter(Boolean))];
   const ship = (event: SubmitEvent) => {
-    const { carrier } = fieldsOf(event);
-    const [trackingNumber, ...moreTrackingNumbers] = typed;
-    localStorage.setItem("carrier", carrier!);
+    const { carrier } = fieldsOf<"carrier">(event);
+    const [trackingNumber = "", ...moreTrackingNumbers] = typed;
+    localStorage.setItem("carrier", carrier);
     post("shipment", { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true });
   };
   const onEnter = (event: KeyboardEvent & { currentTarget: HTMLInputElement }) => {
@@ -262,7 +266,7 @@ function Outcome({ order }: { order: Order }) {
 
 type Queue = { waiting: Order[] | undefined; after: Order };
 
-const useWaiting = () => useLoaded<PageOf<Order>>(WAITING).data?.content;
+const useWaiting = () => useLoaded(WAITING).data?.content;
 
 /**
  * The ids of all orders that were waiting to be packed at some time since this document was opened.
@@ -287,7 +291,7 @@ function LeftOut({ waiting, after }: Queue) {
 }
 
 function IfCancelled({ id }: { id: string }) {
-  const { data: order } = useLoaded<Order>(`/api/orders/${id}`);
+  const { data: order } = useLoaded(apiPath("/api/orders/{id}", { id }));
   if (order && order.status !== "CANCELLED" && order.status !== "PREPARING") seen.delete(id);
   return order?.status === "CANCELLED" ? (
     <p class="notice warning">{text.leftOut(shortId(id))}</p>

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Order, PageOf } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { go } from "../../common/router";
@@ -36,7 +36,7 @@ export function ScanField({ label, isFocused, onCode }: Props) {
 
   const openOrder = async (code: string) => {
     const number = orderNumberIn(code);
-    const found = number && (await get<PageOf<Order>>(`/api/orders?scope=all&q=${number}`));
+    const found = number && (await get(apiPath("/api/orders", { scope: "all", q: number })));
     const orders = found ? found.content.filter(({ id }) => id.endsWith(number)) : [];
     const order = orders.find(({ status }) => status === "PREPARING") ?? orders.at(-1);
     if (order) go(benchOf(order));

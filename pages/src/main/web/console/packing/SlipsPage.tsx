@@ -1,9 +1,9 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order, Store } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Brand } from "../../common/Brand";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
-import type { Member } from "../../common/member";
 import { Page } from "../../common/Page";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
@@ -72,13 +72,9 @@ async function printSlips() {
  */
 async function load(query: URLSearchParams): Promise<Slips> {
   const id = query.get("order");
-  const search = new URLSearchParams({
-    scope: "all",
-    status: "PREPARING",
-    q: query.get("q") ?? "",
-  });
+  const search = { scope: "all", status: "PREPARING", q: query.get("q") ?? "" } as const;
   const found = id
-    ? [await get<Order>(`/api/orders/${encodeURIComponent(id)}`)]
+    ? [await get(apiPath("/api/orders/{id}", { id }))]
     : (await allOrders(search)).filter(isToGiveOut);
   const orders: Order[] = [];
   const boxes = new Map<string, Box>();
@@ -94,7 +90,9 @@ async function load(query: URLSearchParams): Promise<Slips> {
   const names = new Map<string, string>();
   for (const customer of new Set(orders.flatMap(({ customerId }) => customerId ?? []))) {
     try {
-      const { name } = await retryWhenLimited(() => get<Member>(`/api/users/${customer}`));
+      const { name } = await retryWhenLimited(() =>
+        get(apiPath("/api/users/{id}", { id: customer })),
+      );
       names.set(customer, name);
     } catch (error) {
       // A customer who has deleted the account still gets the parcel.
@@ -105,7 +103,7 @@ async function load(query: URLSearchParams): Promise<Slips> {
     orders,
     boxes,
     names,
-    stores: await retryWhenLimited(() => get<Store[]>("/api/stores?all=true")),
+    stores: await retryWhenLimited(() => get(apiPath("/api/stores", { all: true }))),
   };
 }
 

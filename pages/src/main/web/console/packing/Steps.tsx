@@ -1,4 +1,3 @@
-import type { Order, PageOf } from "../../common/api";
 import { useLoaded } from "../../common/useLoaded";
 import paths from "../paths.json";
 import { Section } from "../Section";
@@ -14,8 +13,8 @@ const PACE = 10_000;
  *
  * @param q the text for which the list of orders is searched
  */
-export function Steps({ q, isPickupOnly }: { q: string | null; isPickupOnly: boolean }) {
-  const waiting = useLoaded<PageOf<Order>>(WAITING, () => PACE).data?.content;
+export function Steps({ q, isPickupOnly }: { q: string | undefined; isPickupOnly: boolean }) {
+  const waiting = useLoaded(WAITING, () => PACE).data?.content;
   const first = waiting && nextOf(waiting);
   return (
     <>

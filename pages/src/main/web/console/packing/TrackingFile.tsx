@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { call } from "../../common/session";
 import { Table } from "../Board";
 import { FileImport, type ChosenFile } from "../FileImport";
@@ -7,19 +8,17 @@ import { CarrierField } from "../order/CarrierField";
 import { OrderLink } from "../order/OrdersPage";
 import { text } from "../text";
 
-const IMPORTS = "/api/shipments/imports";
-
 /** Ships the orders of a carrier's file, and names the rows that were left out. */
 export function TrackingFile() {
   const [imported, setImported] = useState<Api["ImportedShipments"]>();
   const ship = async ({ query, body, headers }: ChosenFile, inputs: Record<string, string>) => {
-    const parameters = new URLSearchParams({ ...query, carrier: inputs.carrier ?? "" });
-    setImported(await call("POST", `${IMPORTS}?${parameters}`, { body, headers }));
+    const path = apiPath("/api/shipments/imports", { ...query, carrier: inputs.carrier ?? "" });
+    setImported(await call("POST", path, { body, headers }));
   };
   return (
     <>
       <FileImport
-        columnsPath={`${IMPORTS}/columns`}
+        columnsPath={(query) => apiPath("/api/shipments/imports/columns", query)}
         label={text.trackingFile}
         hint={text.trackingFileHint}
         fields={text.trackingFields}

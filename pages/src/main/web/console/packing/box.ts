@@ -1,4 +1,5 @@
 import type { Api, Order } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { get } from "../../common/session";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 
@@ -8,11 +9,11 @@ export type Box = Api["Box"];
 export const ALONE: Box = { together: [], apart: [] };
 
 export const boxPathOf = (order: Order | undefined) =>
-  order?.boxId && `/api/orders/${order.id}/box`;
+  order?.boxId && apiPath("/api/orders/{id}/box", { id: order.id });
 
 export async function loadBox(order: Order): Promise<Box> {
   const path = boxPathOf(order);
-  return path ? retryWhenLimited(() => get<Box>(path)) : ALONE;
+  return path ? retryWhenLimited(() => get(path)) : ALONE;
 }
 
 /**

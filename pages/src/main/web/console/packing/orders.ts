@@ -1,4 +1,5 @@
-import type { Order, PageOf } from "../../common/api";
+import type { Order } from "../../common/api";
+import { apiPath, type ParametersOf } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { get } from "../../common/session";
 
@@ -9,11 +10,11 @@ export const slipOf = ({ id }: Order) => `/console/packing/slips?order=${id}`;
 export const isToGiveOut = ({ status, hold }: Order) => status === "PREPARING" && !hold;
 
 /** All orders that a search finds, page after page. */
-export async function allOrders(search: URLSearchParams): Promise<Order[]> {
+export async function allOrders(search: ParametersOf<"/api/orders">): Promise<Order[]> {
   const all: Order[] = [];
-  for (let after = ""; ; after = `&after=${all.at(-1)!.id}`) {
-    const path = `/api/orders?${search}&size=100${after}`;
-    const { content } = await retryWhenLimited(() => get<PageOf<Order>>(path));
+  for (;;) {
+    const path = apiPath("/api/orders", { ...search, size: 100, after: all.at(-1)?.id });
+    const { content } = await retryWhenLimited(() => get(path));
     if (content.length === 0) return all;
     all.push(...content);
   }
@@ -29,4 +30,4 @@ export function nextOf(waiting: Order[], current?: Order): Order | undefined {
   return [...later, ...others].find((it) => !it.packedAt) ?? later[0];
 }
 
-export const WAITING = "/api/orders?scope=all&status=PREPARING&size=100";
+export const WAITING = apiPath("/api/orders", { scope: "all", status: "PREPARING", size: 100 });

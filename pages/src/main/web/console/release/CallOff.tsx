@@ -1,6 +1,6 @@
-import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { OrderLink } from "../order/OrdersPage";
@@ -22,8 +22,8 @@ export const CallOffButton = ({ of, title, detail, reload }: Props) => (
     title={title}
     keep={text.keep}
     class="danger"
-    action={async (body) => {
-      await call("POST", `/api/events/${of}/cancellation`, { body });
+    action={async (body: Fields<"message">) => {
+      await call("POST", apiPath("/api/events/{id}/cancellation", { id: of }), { body });
       await reload();
     }}
   >
@@ -37,7 +37,7 @@ export const CallOffButton = ({ of, title, detail, reload }: Props) => (
  * been shipped.
  */
 export function CallOffProgress({ of }: { of: string }) {
-  const { data } = useLoaded<Api["CallOffView"]>(`/api/events/${of}/cancellation`, (it) =>
+  const { data } = useLoaded(apiPath("/api/events/{id}/cancellation", { id: of }), (it) =>
     it.finished ? undefined : 1_000,
   );
   if (!data) return null;

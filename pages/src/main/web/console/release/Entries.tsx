@@ -1,21 +1,24 @@
+import { apiPath, entered } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { day, deadline, isSameDay, seconds } from "../../common/format";
 import { useQuery } from "../../common/router";
-import type { EntryOutcome, Holder, PastEntry } from "../api";
 import { OrderLink, shortId } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
 import { text } from "../text";
+
+/** The API does not list the values of these fields, so an unknown one is shown as it is. */
+const wordFor = (value: string, words: Record<string, string>) => words[value] ?? value;
 
 /**
  * Lists the customers who have bottles set aside, with the time at which they got them and their
  * payment deadline.
  */
 export const Holders = ({ of }: { of: string }) => (
-  <Rows<Holder>
+  <Rows
     title={text.holders}
     span={5}
-    path={`/api/events/${of}/holders?size=100`}
+    path={apiPath("/api/events/{id}/holders", { id: of, size: 100 })}
     idOf={({ orderId }) => orderId}
     columns={[
       { title: text.place, cell: ({ number }) => number },
@@ -29,7 +32,7 @@ export const Holders = ({ of }: { of: string }) => (
             ? isSameDay(paymentDueAt, now())
               ? seconds(paymentDueAt)
               : deadline(paymentDueAt)
-            : text.orderStates[orderStatus],
+            : wordFor(orderStatus, text.orderStates),
         isAmount: true,
       },
     ]}
@@ -49,10 +52,14 @@ export function Entries({ of }: { of: string }) {
   const [query, change] = useQuery();
   const outcome = query.get("outcome") ?? "";
   return (
-    <Rows<PastEntry>
+    <Rows
       title={text.entries}
       span={7}
-      path={`/api/events/${of}/entries?size=25${outcome && `&outcome=${outcome}`}`}
+      path={apiPath("/api/events/{id}/entries", {
+        id: of,
+        size: 25,
+        ...entered(query, ["outcome"]),
+      })}
       idOf={({ id }) => id}
       columns={[
         {
@@ -60,7 +67,7 @@ export function Entries({ of }: { of: string }) {
           cell: ({ at }) => `${isSameDay(at, now()) ? "" : `${day(at)} `}${seconds(at)}`,
         },
         { title: text.customer, cell: ({ customerId }) => <CustomerLink id={customerId} /> },
-        { title: text.told, cell: (entry) => text.entryOutcomes[entry.outcome] ?? entry.outcome },
+        { title: text.told, cell: (entry) => wordFor(entry.outcome, text.entryOutcomes) },
         { title: text.place, cell: ({ number }) => number ?? "" },
         { title: text.order, cell: ({ orderId }) => orderId && <OrderLink id={orderId} /> },
       ]}
@@ -74,7 +81,7 @@ export function Entries({ of }: { of: string }) {
           onChange={({ currentTarget }) => change({ outcome: currentTarget.value, page: "" })}
         >
           <option value="">{text.all}</option>
-          {(Object.entries(text.entryOutcomes) as [EntryOutcome, string][]).map(([it, label]) => (
+          {Object.entries(text.entryOutcomes).map(([it, label]) => (
             <option value={it}>{label}</option>
           ))}
         </select>

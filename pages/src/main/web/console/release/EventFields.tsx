@@ -1,5 +1,6 @@
-import type { SaleEvent } from "../../common/api";
-import { Field } from "../../common/Field";
+import type { SaleEvent, Api } from "../../common/api";
+import type { Sent } from "../../common/apiPath";
+import { Field, type Fields } from "../../common/Field";
 import { day, duration, secondsOf, time } from "../../common/format";
 import { instantOf, minuteOf } from "../typedTime";
 import { GroupField, useGroups } from "../customer/groups";
@@ -8,10 +9,8 @@ import { Amount } from "../stock/WineFields";
 import { text } from "../text";
 import { WineChoice } from "../stock/WineChoice";
 
-type Fields = Record<string, string>;
-
-/** Converts the form's values to the body that the API expects. */
-function planOf(fields: Fields): Record<string, unknown> {
+/** Converts the changed values of the form to the body that the API expects. */
+function planOf(fields: Fields): Api["EventChange"] {
   const values = Object.entries(fields)
     .filter(([name]) => !SAFEGUARDS.includes(name))
     .map(([name, value]) => {
@@ -46,26 +45,35 @@ const safeguardFields = ({ safeguards = {} }: SaleEvent): Fields => ({
 });
 
 export const newPlan = ({
-  waitingLine = "",
+  name = "",
+  productId = "",
+  quantity,
+  perCustomer,
+  startsAt = "",
+  endsAt = "",
+  waitingLine,
   price,
   paymentWindow,
   firstQuantity,
   groupId,
   forAllAt,
-  ...fields
-}: Fields) => ({
-  ...planOf({
-    ...fields,
-    waitingLine,
-    ...(price && { price }),
-    ...(paymentWindow && { paymentWindow }),
-  }),
-  ...(safeguardsOf(fields) && { safeguards: safeguardsOf(fields) }),
+  ...safeguards
+}: Fields): Sent<Api["NewEvent"]> => ({
+  name,
+  productId,
+  quantity: Number(quantity),
+  perCustomer: Number(perCustomer),
+  startsAt: instantOf(startsAt),
+  endsAt: instantOf(endsAt),
+  waitingLine: waitingLine === "on",
+  ...(price && { price: amountOf(price) }),
+  ...(paymentWindow && { paymentWindow }),
+  safeguards: safeguardsOf(safeguards) ?? undefined,
   ...(forAllAt && {
     tiers: [
       {
         ...(groupId ? { groupId } : { grade: "VIP" }),
-        opensAt: instantOf(fields["startsAt"]!),
+        opensAt: instantOf(startsAt),
         ...(firstQuantity && { quantity: Number(firstQuantity) }),
       },
       { opensAt: instantOf(forAllAt) },

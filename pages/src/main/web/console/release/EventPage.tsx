@@ -1,8 +1,9 @@
-import type { SaleEvent, Statistics, Wine } from "../../common/api";
+import type { SaleEvent, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { day, money, number, seconds, time } from "../../common/format";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -33,18 +34,16 @@ const SECONDS_MAX = 120;
 
 /** A sale event with its arrivals, its results, and the comparison of Redis and PostgreSQL. */
 export function EventPage({ id }: { id: string }) {
-  const path = `/api/events/${id}`;
+  const path = apiPath("/api/events/{id}", { id });
   const pace = (event?: SaleEvent) => (event?.status === "CLOSED" ? undefined : 1_000);
-  const event = useLoaded<SaleEvent>(path, pace);
+  const event = useLoaded(path, pace);
   const it = event.data;
-  const statistics = useLoaded<Statistics & Record<string, number>>(`${path}/statistics`, () =>
-    pace(it),
-  );
-  const audit = useLoaded<PoolAudit>(
-    it && it.status !== "SCHEDULED" ? `${path}/audit` : undefined,
+  const statistics = useLoaded(apiPath("/api/events/{id}/statistics", { id }), () => pace(it));
+  const audit = useLoaded(
+    it && it.status !== "SCHEDULED" ? apiPath("/api/events/{id}/audit", { id }) : undefined,
     () => 2_000,
   );
-  const wine = useLoaded<Wine>(it && `/api/products/${it.productId}`).data;
+  const wine = useLoaded(it && apiPath("/api/products/{id}", { id: it.productId })).data;
   if (event.problem) {
     return <Board title={text.noEvents} />;
   }
@@ -83,9 +82,11 @@ export function EventPage({ id }: { id: string }) {
             button={text.receiveNow}
             done={text.received}
             isCumulative
-            action={async ({ received, reference }) => {
+            action={async ({ received, reference }: Fields<"received" | "reference">) => {
               const body = { quantity: Number(received), reference, eventId: id };
-              await call("POST", `/api/products/${it.productId}/receipts`, { body });
+              await call("POST", apiPath("/api/products/{id}/receipts", { id: it.productId }), {
+                body,
+              });
             }}
           >
             <p class="soft">{text.receiveForEventDetail}</p>
@@ -214,12 +215,12 @@ function Counters({ audit }: { audit: PoolAudit }) {
 
 function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<void> }) {
   const { isBusy, problem, run } = useAction();
-  const change = async (action: string) => {
-    await call("POST", `/api/events/${event.id}/${action}`);
+  const change = async (action: "open" | "pause" | "resume" | "close") => {
+    await call("POST", apiPath(`/api/events/{id}/${action}`, { id: event.id }));
     await reload();
   };
   const isOpen = event.status === "OPEN" || event.status === "SOLD_OUT";
-  const simple = { SCHEDULED: "open", PAUSED: "resume" }[event.status as string];
+  const simple = ({ SCHEDULED: "open", PAUSED: "resume" } as const)[event.status as string];
   return (
     <div class="row push">
       <Failure of={problem} />
@@ -265,7 +266,7 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
       {(event.status === "SCHEDULED" || event.status === "CLOSED") && (
         <DeleteButton
           name={event.name}
-          path={`/api/events/${event.id}`}
+          path={apiPath("/api/events/{id}", { id: event.id })}
           detail={text.undo.release}
           list={paths.events}
         />

@@ -1,4 +1,5 @@
 import type { SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { day, number, time } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
@@ -17,10 +18,10 @@ export const eventLook = ({ status }: SaleEvent) =>
 export function EventsPage() {
   return (
     <Board title={text.areas.events}>
-      <Rows<SaleEvent>
+      <Rows
         title={text.areas.events}
         span={8}
-        path="/api/events?size=25"
+        path={apiPath("/api/events", { size: 25 })}
         idOf={({ id }) => id}
         columns={[
           {
@@ -64,7 +65,7 @@ const Plan = () => (
     title={text.planEvent}
     button={text.planNow}
     action={async (fields) => {
-      const event = await postOnce<SaleEvent>("/api/events", newPlan(fields));
+      const event = await postOnce("/api/events", newPlan(fields));
       go(`/console/events/${event.id}`);
     }}
   >

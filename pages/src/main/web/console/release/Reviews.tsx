@@ -1,3 +1,5 @@
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -11,8 +13,8 @@ const PACE = 10_000;
 
 /** Shows groups of a release's orders that may have been placed by the same person. */
 export function Reviews({ of }: { of: string }) {
-  const { data, isAway, reload } = useLoaded<ReviewGroup[]>(
-    `/api/events/${of}/reviews`,
+  const { data, isAway, reload } = useLoaded(
+    apiPath("/api/events/{id}/reviews", { id: of }),
     () => PACE,
   );
   return (
@@ -90,8 +92,8 @@ function Group({
 
 function Decision({ order, reload }: { order: string; reload: () => Promise<void> }) {
   const words = text.review;
-  const post = async (what: string, body?: object) => {
-    await call("POST", `/api/orders/${order}/${what}`, { body });
+  const post = async (what: "clearance" | "cancellation", body?: Api["Cancellation"]) => {
+    await call("POST", apiPath(`/api/orders/{id}/${what}`, { id: order }), { body });
     await reload();
   };
   return (

@@ -1,9 +1,9 @@
-import type { SaleEvent, Wine } from "../../common/api";
+import type { SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field } from "../../common/Field";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import type { Wish } from "../api";
 import { OrderLink, shortId } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
@@ -14,13 +14,12 @@ import { text } from "../text";
  * that are still open.
  */
 export function Wishes({ event }: { event: SaleEvent }) {
-  const path = `/api/events/${event.id}/wishes`;
-  const wine = useLoaded<Wine>(`/api/products/${event.productId}`, () => 5_000);
+  const wine = useLoaded(apiPath("/api/products/{id}", { id: event.productId }), () => 5_000);
   const left = wine.data?.available;
   return (
-    <Rows<Wish>
+    <Rows
       title={text.wishes}
-      path={`${path}?size=100`}
+      path={apiPath("/api/events/{id}/wishes", { id: event.id, size: 100 })}
       idOf={({ id }) => id}
       columns={[
         { title: text.since, cell: ({ wishedAt }) => <Since at={wishedAt} /> },
@@ -41,7 +40,16 @@ export function Wishes({ event }: { event: SaleEvent }) {
                   keep={text.keep}
                   action={async (fields) => {
                     const body = { quantity: Number(fields["quantity"]) };
-                    update(await call<Wish>("POST", `${path}/${id}/grant`, { body }));
+                    update(
+                      await call(
+                        "POST",
+                        apiPath("/api/events/{id}/wishes/{wishId}/grant", {
+                          id: event.id,
+                          wishId: id,
+                        }),
+                        { body },
+                      ),
+                    );
                     await wine.reload();
                   }}
                 >

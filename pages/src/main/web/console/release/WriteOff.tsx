@@ -1,5 +1,6 @@
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { postOnce } from "../../common/postOnce";
 import { text } from "../text";
 
@@ -11,8 +12,11 @@ export const WriteOff = ({ of, reload }: { of: string; reload: () => Promise<unk
     done={text.writeOff.done}
     isDangerous
     isCumulative
-    action={async ({ broken, reason }) => {
-      await postOnce(`/api/events/${of}/write-offs`, { quantity: Number(broken), reason });
+    action={async ({ broken, reason }: Fields<"broken" | "reason">) => {
+      await postOnce(apiPath("/api/events/{id}/write-offs", { id: of }), {
+        quantity: Number(broken),
+        reason,
+      });
       await reload();
     }}
   >

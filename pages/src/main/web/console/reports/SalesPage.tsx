@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Api } from "../../common/api";
+import { apiPath, type ApiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { day, money, number } from "../../common/format";
 import { useQuery } from "../../common/router";
@@ -25,16 +26,19 @@ export function SalesPage() {
   const [query, change] = useQuery();
   const [eventId, from, until] = ["eventId", "from", "until"].map((name) => query.get(name));
   const days = from && until ? { from, until } : last30Days();
-  const search = new URLSearchParams(eventId ? { eventId } : days).toString();
+  const path = apiPath("/api/reports/sales", eventId ? { eventId } : days);
   // The key keeps the figures of the previous period from being shown while the next ones load.
-  return <Sales key={search} search={search} days={eventId ? undefined : days} choose={change} />;
+  return <Sales key={path} path={path} days={eventId ? undefined : days} choose={change} />;
 }
 
-type Props = { search: string; days: Days | undefined; choose: (days: Days) => void };
+type Props = {
+  path: ApiPath<"/api/reports/sales">;
+  days: Days | undefined;
+  choose: (days: Days) => void;
+};
 
-function Sales({ search, days, choose }: Props) {
-  const path = `/api/reports/sales?${search}`;
-  const { data: report, problem, isAway } = useLoaded<Report>(path);
+function Sales({ path, days, choose }: Props) {
+  const { data: report, problem, isAway } = useLoaded(path);
   const saving = useAction();
   const save = () => download(path, days ? `sales-${days.from}-${days.until}.xlsx` : "sales.xlsx");
   const isEmpty = report?.counts.customers === 0;

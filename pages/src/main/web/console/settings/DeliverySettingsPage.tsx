@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { countryName } from "../../common/address";
 import type { Api } from "../../common/api";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
 import {
@@ -15,7 +15,7 @@ import {
   EditButton,
 } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
-import { type Fields, type Settings, textOf } from "./values";
+import { type Settings, textOf } from "./values";
 
 const words = text.settings;
 
@@ -91,10 +91,10 @@ const pickupOf = (fields: Fields) => ({
   collectWithin: durationOf(fields["collectWithin"], DAY),
   stores: listOf(fields["stores"]).map((id) => ({
     id,
-    name: textOf(fields, `${id}.name`),
-    address: textOf(fields, `${id}.address`),
-    hours: textOf(fields, `${id}.hours`),
-    licence: fields[`${id}.licence`],
+    name: textOf(fields, `${id}.name`)!,
+    address: textOf(fields, `${id}.address`)!,
+    hours: textOf(fields, `${id}.hours`)!,
+    licence: fields[`${id}.licence`]!,
     closed: `${id}.closed` in fields,
   })),
 });

@@ -1,3 +1,4 @@
+import { apiPath } from "../../common/apiPath";
 import { countryName } from "../../common/address";
 import type { Api } from "../../common/api";
 import { duration, money, secondsOf } from "../../common/format";
@@ -38,7 +39,11 @@ function Value({ section, field, of }: { section: SectionName; field: string; of
     );
   if (typeof of === "string" && ["logo", "picture"].includes(field))
     return (
-      <img class="shop-picture" src={`/api/shop/pictures/${of}`} alt={labelOf(section, field)} />
+      <img
+        class="shop-picture"
+        src={apiPath("/api/shop/pictures/{name}", { name: of })}
+        alt={labelOf(section, field)}
+      />
     );
   return <>{inWords(field, of)}</>;
 }

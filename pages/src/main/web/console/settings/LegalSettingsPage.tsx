@@ -17,7 +17,7 @@ export const LegalSettingsPage = () => (
           section={kind === "terms" ? "TERMS" : "PRIVACY"}
           span={12}
           button={words.publish}
-          valueOf={(fields) => textOf(fields, "text")}
+          valueOf={(fields) => textOf(fields, "text")!}
         >
           {({ texts }) => <Wording kind={kind} published={texts[kind]} />}
         </SettingsForm>
@@ -33,7 +33,7 @@ type Props = { kind: "terms" | "privacy"; published: Api["LegalText"] | undefine
  * the text that the gateway serves.
  */
 function Wording({ kind, published }: Props) {
-  const served = useLoaded<Api["LegalTextView"]>(published ? undefined : `/api/shop/${kind}`).data;
+  const served = useLoaded(published ? undefined : `/api/shop/${kind}`).data;
   const inForce = published ?? served;
   if (!inForce) return null;
   return (

@@ -1,8 +1,9 @@
-import { Field } from "../../common/Field";
+import type { Api } from "../../common/api";
+import { Field, type Fields } from "../../common/Field";
 import { text } from "../text";
 import { DAY, DurationField, durationOf, HOUR, MINUTE } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
-import type { Fields, Settings } from "./values";
+import type { Settings } from "./values";
 
 const words = text.settings;
 const WEEK = 7 * DAY;
@@ -37,7 +38,11 @@ export const OrderSettingsPage = () => (
             />
           )}
         </SettingsForm>
-        <SettingsForm latest={latest} section="AGE" valueOf={(fields) => fields}>
+        <SettingsForm
+          latest={latest}
+          section="AGE"
+          valueOf={({ adultCheck }) => ({ adultCheck: adultCheck as Api["AgeForm"]["adultCheck"] })}
+        >
           {({ age }) => (
             <fieldset class="stack">
               <legend>{words.fields.AGE.adultCheck}</legend>

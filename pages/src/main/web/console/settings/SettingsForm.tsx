@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import type { BodyOf } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { fieldsOf } from "../../common/Field";
+import { fieldsOf, type Fields } from "../../common/Field";
 import { deadline } from "../../common/format";
 import { call, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -10,7 +11,7 @@ import { Board } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { Differences, labelOf } from "./Differences";
-import { type Fields, lastChangeOf, type SectionName, type Settings, type View } from "./values";
+import { lastChangeOf, type SectionName, type Settings, type View } from "./values";
 
 const words = text.settings;
 
@@ -21,7 +22,7 @@ type BoardProps = { title: string; children: (latest: Latest) => ComponentChildr
 
 /** A page of forms, which are shown once the settings are loaded. */
 export function SettingsBoard({ title, children }: BoardProps) {
-  const { data: view, problem, isAway, reload } = useLoaded<View>("/api/settings");
+  const { data: view, problem, isAway, reload } = useLoaded("/api/settings");
   if (!view && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
   return (
     <Board title={title}>
@@ -31,13 +32,32 @@ export function SettingsBoard({ title, children }: BoardProps) {
   );
 }
 
-type Props = {
+const PATHS = {
+  AGE: "/api/settings/age",
+  DELIVERY: "/api/settings/delivery",
+  LIMITS: "/api/settings/limits",
+  LOOK: "/api/settings/look",
+  MERCHANT: "/api/settings/merchant",
+  OPENING: "/api/settings/opening",
+  PICKUP: "/api/settings/pickup",
+  PRIVACY: "/api/settings/privacy",
+  REGION: "/api/settings/region",
+  TERMS: "/api/settings/terms",
+  TIMES_TO_PAY: "/api/settings/times-to-pay",
+  VAT: "/api/settings/vat",
+} as const;
+
+type Edit<S extends SectionName> = BodyOf<"PUT", (typeof PATHS)[S]>;
+
+type Values = { [S in SectionName]: Edit<S>["value"] };
+
+type Props<S extends SectionName> = {
   latest: Latest;
-  section: SectionName;
+  section: S;
   span?: number;
   button?: string;
   /** Makes the section's value for the API. */
-  valueOf: (fields: Fields) => unknown;
+  valueOf: (fields: Fields) => Values[S];
   onSaved?: (saved: Settings) => Promise<void>;
   children: (settings: Settings) => ComponentChildren;
 };
@@ -47,7 +67,7 @@ type Props = {
  * From then on it keeps the version that the user has seen, so that the API can refuse to overwrite
  * a later change.
  */
-export function SettingsForm(props: Props) {
+export function SettingsForm<S extends SectionName>(props: Props<S>) {
   const { latest, section, span = 6, button = words.save, valueOf, onSaved, children } = props;
   const { isBusy, problem, run } = useAction();
   const [edited, setEdited] = useState<View>();
@@ -62,11 +82,14 @@ export function SettingsForm(props: Props) {
     setSaved(false);
   };
   const submit = (event: SubmitEvent) => {
-    const body = { basedOn: shown.settings.version, value: valueOf(fieldsOf(event)) };
-    const path = `/api/settings/${section.toLowerCase().replaceAll("_", "-")}`;
+    const body = {
+      basedOn: shown.settings.version,
+      value: valueOf(fieldsOf(event)),
+    } as Edit<SectionName>;
+    const path = PATHS[section as SectionName];
     edit();
     void run(async () => {
-      const saved = await call<View>("PUT", path, { body }).finally(latest.reload);
+      const saved = await call("PUT", path, { body }).finally(latest.reload);
       setEdited(undefined);
       setSaved(true);
       await onSaved?.(saved.settings);

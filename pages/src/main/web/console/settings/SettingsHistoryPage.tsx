@@ -1,18 +1,18 @@
+import { apiPath } from "../../common/apiPath";
 import { minuteOf } from "../typedTime";
 import { Board } from "../Board";
 import { Rows } from "../Rows";
 import { text } from "../text";
 import { Differences } from "./Differences";
-import type { SettingsChange } from "./values";
 
 const words = text.settings;
 
 /** Who changed which setting, and when. */
 export const SettingsHistoryPage = () => (
   <Board title={text.areas.settingsHistory}>
-    <Rows<SettingsChange>
+    <Rows
       title={words.changes}
-      path="/api/settings/changes?size=20"
+      path={apiPath("/api/settings/changes", { size: 20 })}
       idOf={({ version }) => String(version)}
       none={words.noChanges}
       isPaged

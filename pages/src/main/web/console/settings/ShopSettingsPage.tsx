@@ -1,16 +1,18 @@
 import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { language } from "../../common/language";
 import { call, get } from "../../common/session";
-import { shop, type Shop } from "../../common/shop";
+import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { scaled } from "../scaled";
 import { FileField } from "../stock/FileField";
 import { text } from "../text";
 import { BothLanguages, Check, Choice, countryOptions, EditButton, type Option } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
-import { type Fields, type Settings, textOf, type View } from "./values";
+import { type Settings, textOf, type View } from "./values";
 
 const words = text.settings;
 const CURRENCIES = new Intl.DisplayNames(language, { type: "currency" });
@@ -49,7 +51,7 @@ export const ShopSettingsPage = () => (
 );
 
 const lookOf = (fields: Fields) => ({
-  name: fields["name"],
+  name: fields["name"]!,
   logo: fields["logo"],
   accent: fields["hasAccent"] && fields["accent"],
   intro: textOf(fields, "intro"),
@@ -104,7 +106,7 @@ function Picture({ name, saved, sideMax }: PictureProps) {
   const upload = async (chosen: File) => {
     const body = await scaled(chosen, sideMax);
     const options = { body, headers: { "Content-Type": body.type } };
-    setFile((await call<{ name: string }>("POST", "/api/settings/pictures", options)).name);
+    setFile((await call("POST", "/api/settings/pictures", options)).name);
   };
   return (
     <div class="stack" aria-busy={isBusy}>
@@ -118,7 +120,11 @@ function Picture({ name, saved, sideMax }: PictureProps) {
       {file && (
         <div class="row">
           <input type="hidden" name={name} value={file} />
-          <img class="shop-picture" src={`/api/shop/pictures/${file}`} alt={label} />
+          <img
+            class="shop-picture"
+            src={apiPath("/api/shop/pictures/{name}", { name: file })}
+            alt={label}
+          />
           <EditButton onClick={() => setFile(undefined)}>{words.removePicture[name]}</EditButton>
         </div>
       )}
@@ -215,10 +221,10 @@ function RegionFields({ region, view }: { region: Settings["region"]; view: View
  * settings in its HTML document. The gateway learns of the change within a second or two.
  */
 async function reloadForRegion({ region }: Settings) {
-  const isIn = ({ country, currency, zone }: Shop) =>
+  const isIn = ({ country, currency, zone }: Api["ShopView"]) =>
     country === region.country && currency === region.currency && zone === region.zone;
   if (isIn(shop)) return;
-  for (let tries = 0; tries < 20 && !isIn(await get<Shop>("/api/shop")); tries++)
+  for (let tries = 0; tries < 20 && !isIn(await get("/api/shop")); tries++)
     await new Promise((resolve) => setTimeout(resolve, 250));
   location.reload();
 }

@@ -1,3 +1,4 @@
+import { entered } from "../../common/apiPath";
 import { Field } from "../../common/Field";
 import { messages } from "../../messages";
 import { amountOf, MoneyField } from "../MoneyField";
@@ -6,12 +7,12 @@ import { text } from "../text";
 
 /** Converts the inputs of `ImportOptions` to the parameters of an import. */
 export function optionsOf({ price, forSale, ...others }: Record<string, string>) {
-  const all = {
-    ...others,
-    price: price ? String(amountOf(price)) : "",
-    forSale: String(forSale === "on"),
+  const filled = new URLSearchParams(Object.entries(others).filter(([, value]) => value.trim()));
+  return {
+    ...entered(filled, ["producer", "type", "country", "bottleMl", "initialStock", "priceFactor"]),
+    price: price ? amountOf(price) : undefined,
+    forSale: forSale === "on",
   };
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value.trim()));
 }
 
 /** The values that the merchant sets for a whole list of wines. */

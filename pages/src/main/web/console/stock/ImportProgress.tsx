@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { deadline } from "../../common/format";
 import { call } from "../../common/session";
@@ -26,11 +27,16 @@ export function ImportProgress({ job, isOwn, onStop }: Props) {
   const [isAsked, setAsked] = useState(false);
   const isRunning = job.status === "RUNNING";
   const showsRows = !isRunning && (isOwn || isAsked);
-  const remarks = useLoaded<Api["RemarkedRow"][]>(
-    showsRows ? `${JOBS}/${job.id}/remarks` : undefined,
+  const remarks = useLoaded(
+    showsRows ? apiPath("/api/products/imports/jobs/{id}/remarks", { id: job.id }) : undefined,
   );
   const { isBusy, problem, run } = useAction();
-  const stop = () => run(() => call("POST", `${JOBS}/${job.id}/cancellation`).then(onStop));
+  const stop = () =>
+    run(() =>
+      call("POST", apiPath("/api/products/imports/jobs/{id}/cancellation", { id: job.id })).then(
+        onStop,
+      ),
+    );
   const stored = job.created + job.changed;
   if (isRunning) {
     return (

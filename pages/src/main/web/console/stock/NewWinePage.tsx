@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api, Term, Wine } from "../../common/api";
-import { fieldsOf } from "../../common/Field";
+import { apiPath } from "../../common/apiPath";
+import { fieldsOf, type Fields } from "../../common/Field";
 import { postOnce } from "../../common/postOnce";
 import { ProductCard } from "../../common/ProductCard";
 import { useAction } from "../../common/useAction";
@@ -17,12 +18,10 @@ import { titleOf } from "../../common/wineTexts";
 import { sizeOf } from "../../common/pictures";
 import { useQuery } from "../../common/router";
 
-type Fields = Record<string, string>;
-
 /** The form for a new wine. With `?copy=` it begins as the next vintage of that wine. */
 export function NewWinePage() {
   const id = useQuery()[0].get("copy");
-  const original = useLoaded<Wine>(id ? `/api/products/${encodeURIComponent(id)}` : undefined);
+  const original = useLoaded(id ? apiPath("/api/products/{id}", { id }) : undefined);
   if (id && original.problem) return <Board title={text.noWines} />;
   if (id && original.data?.id !== id) return <main id="main" class="page" aria-busy="true" />;
   return <NewWine key={id} original={id ? original.data : undefined} />;
@@ -49,14 +48,15 @@ function NewWine({ original }: { original: Wine | undefined }) {
   const form = useRef<HTMLFormElement>(null);
   const read = () => setTyped(Object.fromEntries(new FormData(form.current!)) as Fields);
   useEffect(read, []);
-  const terms = useLoaded<Api["Terms"]>("/api/products/terms").data;
+  const terms = useLoaded("/api/products/terms").data;
   const { isBusy, problem, run } = useAction();
   const add = (event: SubmitEvent) => {
     const filled = Object.entries(fieldsOf(event)).filter(([, value]) => value.trim());
     const { forSale, ...fields } = Object.fromEntries(filled);
-    const body = { ...changesOf(fields), forSale: forSale === "on" };
+    // The form requires the fields that a new wine needs.
+    const body = { ...(changesOf(fields) as Api["NewProduct"]), forSale: forSale === "on" };
     void run(async () => {
-      const wine = await postOnce<Wine>("/api/products", body);
+      const wine = await postOnce("/api/products", body);
       goWith(
         `${paths.stock}/${wine.id}`,
         (body.forSale ? text.wineAdded : text.wineAddedOffSale)(titleOf(wine)),

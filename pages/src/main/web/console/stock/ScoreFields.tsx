@@ -1,11 +1,10 @@
 import { useId, useState } from "preact/hooks";
 import type { Api, Term } from "../../common/api";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { language } from "../../common/language";
 import { text } from "../text";
 
 type Score = Api["Score"];
-type Fields = Record<string, string>;
 
 const SCORES_MAX = 10;
 const PREFIX = "score.";

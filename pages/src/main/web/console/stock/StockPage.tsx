@@ -1,9 +1,9 @@
-import type { Wine, WineType } from "../../common/api";
+import type { WineType } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { number, money } from "../../common/format";
 import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
 import { messages } from "../../messages";
-import type { Replenishment } from "../api";
 import { Board } from "../Board";
 import paths from "../paths.json";
 import { Rows, useSearch } from "../Rows";
@@ -13,17 +13,18 @@ import { text } from "../text";
 import { WineFile } from "./WineFile";
 import { titleOf } from "../../common/wineTexts";
 import { FacetChoices } from "../../common/FacetChoices";
-import { FacetFilters, FACETS } from "../../common/FacetFilters";
+import { FacetFilters, FACET_NAMES } from "../../common/FacetFilters";
 import { useLoaded } from "../../common/useLoaded";
 
 export function StockPage() {
   const [query] = useQuery();
   // The results of a text search are sorted by relevance, unless staff choose another sort order.
   const isTyped = query.has("q");
-  const search = useSearch(["q", "type", "forSale", "sort", ...Object.keys(FACETS)], {
-    size: "25",
+  const search = {
+    size: 25,
     ...(!isTyped && { sort: "available" }),
-  });
+    ...useSearch(["q", "type", "forSale", "sort", ...FACET_NAMES]),
+  };
   return (
     <Board
       title={text.areas.stock}
@@ -67,9 +68,9 @@ export function StockPage() {
         />
         <FacetFilters search={search} Choices={FacetChoices} />
       </SearchForm>
-      <Rows<Wine>
+      <Rows
         title={text.wines}
-        path={`/api/products?${search}`}
+        path={apiPath("/api/products", search)}
         idOf={({ id }) => id}
         columns={[
           {
@@ -92,16 +93,16 @@ export function StockPage() {
 }
 
 function WineLink({ id }: { id: string }) {
-  const wine = useLoaded<Wine>(`/api/products/${id}`).data;
+  const wine = useLoaded(apiPath("/api/products/{id}", { id })).data;
   return <a href={`${paths.stock}/${id}`}>{wine ? titleOf(wine) : text.wine}</a>;
 }
 
 /** The requests to the factory. */
 export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
-  <Rows<Replenishment>
+  <Rows
     title={text.factory}
     span={span}
-    path={`/api/replenishments?size=10${of ? `&productId=${of}` : ""}`}
+    path={apiPath("/api/replenishments", { size: 10, productId: of })}
     idOf={({ id }) => id}
     columns={[
       { title: text.wine, cell: ({ productId }) => <WineLink id={productId} /> },

@@ -1,5 +1,6 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field, fieldsOf } from "../../common/Field";
 import { number } from "../../common/format";
@@ -68,10 +69,10 @@ type Edit = { edit: (draft: Draft) => void };
 type Changed = { changed: (done: string) => void };
 
 const MissingTerms = ({ edit }: Edit) => (
-  <Rows<Api["MissingTerm"]>
+  <Rows
     title={words.missing}
     span={7}
-    path={`${PATH}/missing?size=20`}
+    path={apiPath("/api/products/terms/missing", { size: 20 })}
     idOf={({ kind, name }) => `${kind} ${name}`}
     columns={[
       { title: text.name, cell: ({ name }) => name },
@@ -97,10 +98,10 @@ const MissingTerms = ({ edit }: Edit) => (
 );
 
 const OwnTerms = ({ edit, changed }: Edit & Changed) => (
-  <Rows<OwnTerm>
+  <Rows
     title={words.own}
     span={7}
-    path={`${PATH}/own?size=20`}
+    path={apiPath("/api/products/terms/own", { size: 20 })}
     idOf={({ id }) => id}
     columns={[
       { title: words.en, cell: ({ en }) => en },
@@ -118,7 +119,7 @@ const OwnTerms = ({ edit, changed }: Edit & Changed) => (
               title={text.undo.title(term[language])}
               keep={text.keep}
               action={async () => {
-                await call("DELETE", `${PATH}/own/${term.id}`);
+                await call("DELETE", apiPath("/api/products/terms/own/{id}", { id: term.id }));
                 changed(text.undo.done(term[language]));
               }}
             >
@@ -138,7 +139,7 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   const [kind, setKind] = useState<Kind>(draft.kind ?? "REGION");
-  const listed = useLoaded<Api["Terms"]>(PATH).data?.[LISTS[kind]];
+  const listed = useLoaded(PATH).data?.[LISTS[kind]];
   const { isBusy, problem, run } = useAction();
   useEffect(() => {
     if (takesFocus)
@@ -146,10 +147,10 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
   }, []);
 
   const save = (event: SubmitEvent) => {
-    const { en, ko, others = "", under = "" } = fieldsOf(event);
+    const { en = "", ko = "", others = "", under = "" } = fieldsOf(event);
     const body = { kind, en, ko, others: namesIn(others), ...(under.trim() && { under }) };
     void run(async () => {
-      const term = await call<OwnTerm>("PUT", `${PATH}/own`, { body });
+      const term = await call("PUT", "/api/products/terms/own", { body });
       changed(words.saved(term.en, term.ko));
     });
   };

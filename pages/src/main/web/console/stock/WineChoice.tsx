@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import type { PageOf, Wine } from "../../common/api";
+import type { Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Field } from "../../common/Field";
 import { money } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
@@ -23,10 +24,8 @@ export function WineChoice({
 }) {
   const [words, setWords] = useState("");
   const [picked, setPicked] = useState<Wine>();
-  const found = useLoaded<PageOf<Wine>>(
-    `/api/products?${new URLSearchParams({ q: words, size: "100" })}`,
-  );
-  const own = useLoaded<Wine>(chosen && `/api/products/${chosen}`).data;
+  const found = useLoaded(apiPath("/api/products", { q: words, size: 100 }));
+  const own = useLoaded(chosen && apiPath("/api/products/{id}", { id: chosen })).data;
   if (chosen && !own) return null;
 
   const current = picked ?? own;
@@ -70,7 +69,7 @@ export function WineChoice({
         {/* A narrow list cuts off the end of the title, which has the vintage and the size. */}
         <p class="hint" id="chosen-wine">
           {current &&
-            `${titleOf(current)}, ${money(current.price)}, ${current.forSale === false ? messages.shelf.offSale : text.forSale(current.available)}`}
+            `${titleOf(current)}, ${money(current.price)}, ${!current.forSale ? messages.shelf.offSale : text.forSale(current.available)}`}
         </p>
       </div>
       <CaseNotice of={current} />

@@ -35,7 +35,7 @@ const EMPTIABLE = [...REMOVABLE, ...LISTS, "region"];
  * Converts the form's values for the API. An empty field is left out, unless it is one that can be
  * cleared, in which case it removes the wine's value.
  */
-export function changesOf(form: Record<string, string>): Record<string, unknown> {
+export function changesOf(form: Record<string, string>): Api["ProductChange"] {
   const [scores, fields] = splitScores(form);
   const isBlend = fields["nonVintage"] === "true";
   const filled = Object.entries({ nonVintage: "false", ...fields }).filter(
@@ -208,7 +208,7 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             name="pairings"
             label={text.pairings}
             hint={text.termsHint}
-            value={wine?.pairings?.join(", ")}
+            value={wine?.pairings.join(", ")}
             terms={terms?.foods}
           />
           <ScoreFields scores={wine?.scores ?? []} critics={terms?.critics ?? []} />

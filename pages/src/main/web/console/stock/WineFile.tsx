@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { apiPath, type ParametersOf } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -13,7 +14,6 @@ import { ImportOptions, optionsOf } from "./ImportOptions";
 import { ImportPreview } from "./ImportPreview";
 import { ImportProgress, JOBS } from "./ImportProgress";
 
-const IMPORTS = "/api/products/imports";
 const PACE = 1_000;
 
 /** The other fields are shown only if the file has a column for them, or on request. */
@@ -33,7 +33,11 @@ const MAIN_FIELDS = [
   "barcode",
 ];
 
-type Previewed = { file: ChosenFile; query: string; preview: Api["ImportPreview"] };
+type Previewed = {
+  file: ChosenFile;
+  query: ParametersOf<"/api/products/imports/jobs">;
+  preview: Api["ImportPreview"];
+};
 
 /**
  * Exports all wines as a file, and imports a list of wines. An import shows what it would do, and
@@ -43,27 +47,28 @@ export function WineFile() {
   const words = text.wineImport;
   const [previewed, setPreviewed] = useState<Previewed>();
   const [startedId, setStartedId] = useState<string>();
-  const jobs = useLoaded<Api["ImportJob"][]>(JOBS, ([latest]) =>
-    latest?.status === "RUNNING" ? PACE : undefined,
-  );
+  const jobs = useLoaded(JOBS, ([latest]) => (latest?.status === "RUNNING" ? PACE : undefined));
   const latest = jobs.data?.[0];
   const downloading = useAction();
   const starting = useAction();
 
   const showPreview = async (file: ChosenFile, inputs: Record<string, string>) => {
     setPreviewed(undefined);
-    const query = String(new URLSearchParams({ ...file.query, ...optionsOf(inputs) }));
+    const query = { ...file.query, ...optionsOf(inputs) };
     const { body, headers } = file;
     setPreviewed({
       file,
       query,
-      preview: await call("POST", `${IMPORTS}/preview?${query}`, { body, headers }),
+      preview: await call("POST", apiPath("/api/products/imports/preview", query), {
+        body,
+        headers,
+      }),
     });
   };
   // The imports are loaded again even if the answer is lost, because this one may have started.
   const start = ({ file: { body, headers }, query }: Previewed) =>
     starting.run(async () => {
-      const job = await call<Api["ImportJob"]>("POST", `${JOBS}?${query}`, {
+      const job = await call("POST", apiPath("/api/products/imports/jobs", query), {
         body,
         headers,
       }).finally(jobs.reload);
@@ -87,7 +92,7 @@ export function WineFile() {
         <Failure of={downloading.problem} />
         <FileImport
           key={startedId}
-          columnsPath={`${IMPORTS}/columns`}
+          columnsPath={(query) => apiPath("/api/products/imports/columns", query)}
           label={words.chooseFile}
           hint={words.fileHint}
           fields={words.fields}

@@ -1,13 +1,13 @@
 import { useState } from "preact/hooks";
-import type { Api, Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
-import { Field } from "../../common/Field";
+import { Field, type Fields } from "../../common/Field";
 import { money, number } from "../../common/format";
 import { Page } from "../../common/Page";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import type { Movement, Stock } from "../api";
+import type { Stock } from "../api";
 import { DeleteButton } from "../DeleteButton";
 import { OrderLink } from "../order/OrdersPage";
 import { Outcome } from "../Outcome";
@@ -24,10 +24,10 @@ import { titleOf } from "../../common/wineTexts";
 import { CaseNotice } from "./CaseNotice";
 
 export function WinePage({ id }: { id: string }) {
-  const path = `/api/products/${id}`;
-  const wine = useLoaded<Wine>(path);
-  const stock = useLoaded<Stock>(`${path}/stock`, () => 5_000);
-  const terms = useLoaded<Api["Terms"]>("/api/products/terms").data;
+  const path = apiPath("/api/products/{id}", { id });
+  const wine = useLoaded(path);
+  const stock = useLoaded(apiPath("/api/products/{id}/stock", { id }), () => 5_000);
+  const terms = useLoaded("/api/products/terms").data;
   const [openOrders, setOpenOrders] = useState<string[]>([]);
   if (wine.problem) {
     return (
@@ -60,10 +60,10 @@ export function WinePage({ id }: { id: string }) {
         <Outcome />
         <CaseNotice of={wine.data} />
         {stock.data && <StockBar stock={stock.data} />}
-        <Rows<Movement>
+        <Rows
           title={text.ledger}
           span={7}
-          path={`${path}/movements?size=25`}
+          path={apiPath("/api/products/{id}/movements", { id, size: 25 })}
           idOf={(movement) => String(movement.id)}
           columns={[
             { title: text.what, cell: ({ kind }) => text.movements[kind] ?? kind },
@@ -84,9 +84,9 @@ export function WinePage({ id }: { id: string }) {
             button={text.receiveNow}
             done={text.received}
             isCumulative
-            action={async ({ quantity, reference }) => {
+            action={async ({ quantity, reference }: Fields<"quantity" | "reference">) => {
               const body = { quantity: Number(quantity), reference };
-              await call("POST", `${path}/receipts`, { body });
+              await call("POST", apiPath("/api/products/{id}/receipts", { id }), { body });
               await stock.reload();
             }}
           >
@@ -98,9 +98,9 @@ export function WinePage({ id }: { id: string }) {
             button={text.correctNow}
             done={text.saved}
             isCumulative
-            action={async ({ quantity, reason }) => {
+            action={async ({ quantity, reason }: Fields<"quantity" | "reason">) => {
               const body = { quantity: Number(quantity), reason };
-              await postOnce(`${path}/corrections`, body);
+              await postOnce(apiPath("/api/products/{id}/corrections", { id }), body);
               await stock.reload();
             }}
           >
@@ -116,12 +116,12 @@ export function WinePage({ id }: { id: string }) {
           {has() && (
             <>
               <Change
-                title={wine.data.forSale === false ? text.sellAgain : text.endSale}
-                button={wine.data.forSale === false ? text.sellAgain : text.endSale}
-                isDangerous={wine.data.forSale !== false}
+                title={!wine.data.forSale ? text.sellAgain : text.endSale}
+                button={!wine.data.forSale ? text.sellAgain : text.endSale}
+                isDangerous={wine.data.forSale}
                 action={async () => {
-                  const body = { forSale: wine.data!.forSale === false };
-                  const changed = await call<{ openOrders?: string[] }>("PATCH", path, { body });
+                  const body = { forSale: !wine.data!.forSale };
+                  const changed = await call("PATCH", path, { body });
                   setOpenOrders(changed.openOrders ?? []);
                   await wine.reload();
                 }}

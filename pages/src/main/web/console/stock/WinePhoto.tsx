@@ -1,3 +1,4 @@
+import { apiPath } from "../../common/apiPath";
 import { announce } from "../../common/announce";
 import type { Wine } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -22,11 +23,13 @@ const SIDE_MAX = 1408;
  */
 export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<void> }) {
   const { isBusy, problem, run } = useAction();
-  const path = `/api/products/${wine.id}/photos`;
-  const photos = wine.photos ?? [];
+  const path = apiPath("/api/products/{id}/photos", { id: wine.id });
+  const { photos } = wine;
+  // The address of a photo ends in its hash.
+  const keyOf = (photo: string) => ({ id: wine.id, hash: photo.split("/").at(-1)! });
   const putFirst = (photo: string) =>
     run(async () => {
-      await call("POST", `${photo}/first`);
+      await call("POST", apiPath("/api/products/{id}/photo/{hash}/first", keyOf(photo)));
       await reload();
       announce(text.saved);
     });
@@ -74,7 +77,7 @@ export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<
               title={text.removePhoto}
               keep={text.keep}
               action={async () => {
-                await call("DELETE", photo);
+                await call("DELETE", apiPath("/api/products/{id}/photo/{hash}", keyOf(photo)));
                 await reload();
               }}
             >

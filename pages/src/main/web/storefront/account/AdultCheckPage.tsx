@@ -1,11 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { adultCheckTexts } from "../../messages/adultCheck";
-import type { IdentificationWindow } from "../../common/api";
 import { Page } from "../../common/Page";
 import { go, inShop, useQuery } from "../../common/router";
 import { call, refresh } from "../../common/session";
 import { Failure } from "../../common/Failure";
-import { remember, type Member } from "../../common/member";
+import { remember } from "../../common/member";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
@@ -18,7 +17,7 @@ export function AdultCheckPage() {
   const [query] = useQuery();
   const [person, choose] = useState("tok_adult");
   const { isBusy, problem, run } = useAction();
-  const agency = useLoaded<IdentificationWindow>("/api/users/me/identification");
+  const agency = useLoaded("/api/users/me/identification");
   const hasWindow = agency.data?.parameters.provider !== undefined;
   const text = adultCheckTexts;
   useEffect(() => {
@@ -28,7 +27,7 @@ export function AdultCheckPage() {
     event.preventDefault();
     void run(async () => {
       const body = { token: person };
-      remember(await call<Member>("POST", "/api/users/me/identification", { body }));
+      remember(await call("POST", "/api/users/me/identification", { body }));
       await refresh();
       go(inShop(query.get("then")), "replace");
     });

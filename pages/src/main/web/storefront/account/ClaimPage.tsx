@@ -25,7 +25,7 @@ const CLAIMS = "/api/auth/account-claims";
 export function ClaimPage() {
   const [query] = useQuery();
   const token = query.get("token");
-  const customerId = query.get("customer");
+  const customerId = query.get("customer") ?? undefined;
   if (token) return <Claim token={token} />;
   return (
     <OneThing
@@ -49,11 +49,13 @@ function Claim({ token }: { token: string }) {
   const [account, setAccount] = useState<Api["AccountToClaim"]>();
   const { isBusy, problem, run } = useAction();
   useEffect(() => {
-    void run(async () => setAccount(await call("POST", `${CLAIMS}/previews`, { body: { token } })));
+    void run(async () =>
+      setAccount(await call("POST", "/api/auth/account-claims/previews", { body: { token } })),
+    );
   }, [token]);
 
   const claim = (event: SubmitEvent, email: string) => {
-    const { name, password = "", advertising } = fieldsOf(event);
+    const { name = "", password = "", advertising } = fieldsOf(event);
     void run(async () => {
       const body = { token, name, password, locale: language, advertising: !!advertising };
       await call("PUT", CLAIMS, { body });

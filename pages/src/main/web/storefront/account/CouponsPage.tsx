@@ -1,8 +1,9 @@
 import { useRef, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { accountTexts } from "../../messages/account";
 import { orderTexts } from "../../messages/orders";
-import type { Campaign, Claim, Coupon, Discount, PageOf } from "../../common/api";
+import type { Campaign, Claim, Coupon, Discount } from "../../common/api";
 import { now } from "../../common/clock";
 import { isInWon, money, number, time, won } from "../../common/format";
 import { useSecondsLeft } from "../../common/Countdown";
@@ -27,8 +28,8 @@ const SHOWN_AHEAD = 3_600_000;
 
 /** Lists the customer's coupons, and the campaigns in which more can be claimed. */
 export function CouponsPage() {
-  const coupons = useLoaded<PageOf<Coupon>>("/api/coupons?size=100");
-  const campaigns = useLoaded<PageOf<Campaign>>("/api/coupon-campaigns?size=100", undefined, true);
+  const coupons = useLoaded(apiPath("/api/coupons", { size: 100 }));
+  const campaigns = useLoaded(apiPath("/api/coupon-campaigns", { size: 100 }), undefined, true);
   const [claimed, setClaimed] = useState<Coupon[]>([]);
   /** The last claim for each campaign. Its coupon may be pushed before its answer has come. */
   const claims = useRef(new Map<string, Promise<Claim>>()).current;
@@ -53,7 +54,7 @@ export function CouponsPage() {
   );
   const giveBack = async ({ code, campaignId }: Coupon) => {
     claims.delete(campaignId);
-    await call("DELETE", `/api/coupons/${code}`);
+    await call("DELETE", apiPath("/api/coupons/{code}", { code }));
     setClaimed((before) => before.filter((it) => it.code !== code));
     await Promise.all([coupons.reload(), campaigns.reload()]);
   };
@@ -98,10 +99,14 @@ type OfferProps = {
 };
 
 function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
-  const path = `/api/coupon-campaigns/${campaign.id}/claims`;
+  const path = apiPath("/api/coupon-campaigns/{campaignId}/claims", { campaignId: campaign.id });
   const isEarly = useSecondsLeft(campaign.validFrom) > 0;
   const [isBack, setBack] = useState(mayHavePlace(campaign.id));
-  const claim = useLoaded<Claim>(isBack ? `${path}/me` : undefined);
+  const claim = useLoaded(
+    isBack
+      ? apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId: campaign.id })
+      : undefined,
+  );
   /** The claim is null once the customer has left the queue. */
   const [answer, setClaim] = useState<Claim | null>();
   const current = answer === undefined ? claim.data : answer;
@@ -120,7 +125,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const take = () =>
     run(async () => {
       rememberPlace(campaign.id);
-      const sent = enterOnce<Claim>(path, {});
+      const sent = enterOnce(path, {});
       onClaim(sent);
       const answer = await sent;
       setClaim(answer);
@@ -139,7 +144,9 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         <div class="row">
           <span class="badge">{orderTexts.orders.inQueue(current.position)}</span>
           <LeaveQueue
-            place={`${path}/me`}
+            place={apiPath("/api/coupon-campaigns/{campaignId}/claims/me", {
+              campaignId: campaign.id,
+            })}
             reload={async () => {
               setClaim(null);
               await reload();
@@ -162,7 +169,6 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
 type OwnProps = { coupon: Coupon; name: string; giveBack: () => Promise<void> };
 
 function Own({ coupon, name, giveBack }: OwnProps) {
-  const campaign = `/api/coupon-campaigns/${coupon.campaignId}`;
   const text = accountTexts.coupons;
   const isOver = Date.parse(coupon.validUntil) <= now();
   return (
@@ -173,12 +179,19 @@ function Own({ coupon, name, giveBack }: OwnProps) {
         <p class="soft">{text.terms(coupon)}</p>
         <div class="row">
           <SaveReceipt
-            path={`${campaign}/claims/me/receipt`}
+            path={apiPath("/api/coupon-campaigns/{campaignId}/claims/me/receipt", {
+              campaignId: coupon.campaignId,
+            })}
             label={messages.release.saveReceipt}
             none={text.noReceipt}
           />
           {isOver && (
-            <a href={`${campaign}/admissions`} download="admissions.ndjson">
+            <a
+              href={apiPath("/api/coupon-campaigns/{campaignId}/admissions", {
+                campaignId: coupon.campaignId,
+              })}
+              download="admissions.ndjson"
+            >
               {text.log}
             </a>
           )}

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { advertisingTexts } from "../../messages/advertising";
 import { providerTexts } from "../../messages/providers";
@@ -11,7 +12,7 @@ import { call, get, isLoggedIn, refresh } from "../../common/session";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { useAction } from "../../common/useAction";
-import { remember, type Member } from "../../common/member";
+import { remember } from "../../common/member";
 import { NewPassword } from "./NewPassword";
 
 /**
@@ -27,7 +28,7 @@ export const ConfirmPage = () => (
     next={isLoggedIn() ? { href: "/", label: orderTexts.orders.showWines } : LOGIN}
     action={async (token) => {
       await call("POST", "/api/users/confirmations", { body: { token } });
-      if (isLoggedIn()) remember(await get<Member>("/api/users/me"));
+      if (isLoggedIn()) remember(await get("/api/users/me"));
     }}
   />
 );
@@ -35,7 +36,7 @@ export const ConfirmPage = () => (
 export const ResetPage = () => (
   <OneThing
     {...accountTexts.links.reset}
-    action={(token, { password }) =>
+    action={(token, { password = "" }) =>
       call("PUT", "/api/auth/password-resets", { body: { token, password } })
     }
   >
@@ -69,7 +70,7 @@ export function StaffInvitationPage() {
 export const ForgotPage = () => (
   <OneThing
     {...accountTexts.links.forgot}
-    action={(_, { email }) => call("POST", "/api/auth/password-resets", { body: { email } })}
+    action={(_, { email = "" }) => call("POST", "/api/auth/password-resets", { body: { email } })}
   >
     <Field
       name="email"
@@ -85,9 +86,7 @@ export const UnsubscribePage = () => (
   <OneThing
     {...advertisingTexts.unsubscribe}
     next={{ href: "/", label: advertisingTexts.toShop }}
-    action={(token) =>
-      call("POST", `/api/advertising/unsubscribe?${new URLSearchParams({ token })}`)
-    }
+    action={(token) => call("POST", apiPath("/api/advertising/unsubscribe", { token }))}
   />
 );
 

@@ -1,6 +1,6 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { accountTexts } from "../../messages/account";
-import type { Api, Wine } from "../../common/api";
 import { Label } from "../../common/pictures";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -14,7 +14,7 @@ import { soldOutTexts } from "../../messages/shelf";
 
 /** The wines for which the customer gets restock notices, and the reminders of releases. */
 export function NoticesPage() {
-  const notices = useLoaded<Api["SubscribedProduct"][]>("/api/restock-subscriptions");
+  const notices = useLoaded("/api/restock-subscriptions");
   if (!notices.data) return <Unloaded loaded={notices} />;
   return (
     <AccountPage tab="notices">
@@ -30,11 +30,11 @@ export function NoticesPage() {
 }
 
 function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
-  const { data: wine, problem: isGone } = useLoaded<Wine>(`/api/products/${id}`);
+  const { data: wine, problem: isGone } = useLoaded(apiPath("/api/products/{id}", { id }));
   const { isBusy, problem, run } = useAction();
   const end = () =>
     run(async () => {
-      await call("DELETE", `/api/products/${id}/restock-subscription`);
+      await call("DELETE", apiPath("/api/products/{id}/restock-subscription", { id }));
       await reload();
     });
   return (

@@ -1,15 +1,16 @@
+import { apiPath } from "../../common/apiPath";
 import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import { providerTexts } from "../../messages/providers";
 import { accountTexts } from "../../messages/account";
 import { orderTexts } from "../../messages/orders";
-import type { Order, PageOf } from "../../common/api";
+import type { Order, Api } from "../../common/api";
 import { speak, type Language } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Change } from "../../common/Change";
-import { Field } from "../../common/Field";
-import { logOut, remember, type Member } from "../../common/member";
+import { Field, type Fields } from "../../common/Field";
+import { logOut, remember } from "../../common/member";
 import { saveFile } from "../../common/saveFile";
 import { ResendLink } from "../../common/ResendLink";
 import { Unloaded } from "../Unloaded";
@@ -24,7 +25,7 @@ import { SecondFactor } from "../../common/SecondFactor";
 const ME = "/api/users/me";
 
 export function ProfilePage() {
-  const loaded = useLoaded<Member>(ME);
+  const loaded = useLoaded(ME);
   const member = loaded.data;
   if (!member) return <Unloaded loaded={loaded} />;
 
@@ -32,7 +33,7 @@ export function ProfilePage() {
   const hasPassword = !member.passwordless;
   return (
     <AccountPage tab="profile">
-      {member.emailConfirmed === false && (
+      {!member.emailConfirmed && (
         <p class="notice warning">
           {text.confirm(member.email)} <ResendLink />
         </p>
@@ -42,7 +43,11 @@ export function ProfilePage() {
           title={text.you}
           button={text.save}
           action={async ({ name, locale }) => {
-            remember(await call<Member>("PATCH", ME, { body: { name, locale } }));
+            remember(
+              await call("PATCH", ME, {
+                body: { name, locale: locale as Api["Profile"]["locale"] },
+              }),
+            );
             speak(locale as Language);
             location.reload();
           }}
@@ -71,7 +76,9 @@ export function ProfilePage() {
             title={text.email}
             button={text.changeEmail}
             done={text.emailSent}
-            action={(body) => call("POST", `${ME}/email`, { body })}
+            action={(body: Fields<"email" | "password">) =>
+              call("POST", "/api/users/me/email", { body })
+            }
           >
             <Field
               name="email"
@@ -88,7 +95,7 @@ export function ProfilePage() {
           <Change
             title={messages.login.password}
             button={text.changePassword}
-            action={async (body) => {
+            action={async (body: Fields<"currentPassword" | "password">) => {
               await call("PATCH", ME, { body });
               await logOut("/login");
             }}
@@ -119,7 +126,7 @@ export function ProfilePage() {
             title={text.leave}
             button={text.leave}
             isDangerous
-            action={async (body) => {
+            action={async (body: Fields<"password">) => {
               await call("DELETE", ME, { body });
               await logOut("/");
             }}
@@ -157,7 +164,7 @@ const TO_COME: Order["status"][] = ["PREPARING", "READY", "SHIPPING"];
 
 /** Lists the orders that the member has paid for but not yet received. */
 function StillToCome() {
-  const { data } = useLoaded<PageOf<Order>>("/api/orders?size=100");
+  const { data } = useLoaded(apiPath("/api/orders", { size: 100 }));
   const orders = data?.content.filter((it) => TO_COME.includes(it.status) && !it.refunded) ?? [];
   if (orders.length === 0) return null;
   return (

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { providerTexts as text } from "../../messages/providers";
 import { accountTexts } from "../../messages/account";
@@ -36,8 +37,8 @@ export function ProviderPage({ provider }: { provider: string }) {
     history.replaceState(null, "", location.pathname);
     if (!code || !state) return;
     void run(async () => {
-      const path = `/api/session/providers/${provider}/code`;
-      const answer = await call<Login>("POST", path, { body: { code, state } });
+      const path = apiPath("/api/session/providers/{id}/code", { id: provider });
+      const answer = await call("POST", path, { body: { code, state } });
       if (answer.outcome === "LOGGED_IN") await goOn();
       else setLogin(answer);
     });
@@ -63,12 +64,12 @@ function FirstTime({ login }: { login: Login }) {
   const [isLinking, setLinking] = useState(isKnown);
   const { isBusy, problem, run } = useAction();
   const submit = (event: SubmitEvent) => {
-    const { advertising, ...fields } = fieldsOf(event);
-    const body = { ...fields, locale: language, advertising: !!advertising };
+    const { name = "", email = "", password = "", advertising } = fieldsOf(event);
+    const body = { name, email, locale: language, advertising: !!advertising };
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
-      if (isLinking) await call("POST", "/api/session/link", { body: fields });
-      else await signUpOrClaim(fields["email"]!, signUp);
+      if (isLinking) await call("POST", "/api/session/link", { body: { email, password } });
+      else await signUpOrClaim(email, signUp);
       await goOn();
     });
   };

@@ -1,3 +1,5 @@
+import type { Fields } from "../../common/Field";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { providerTexts as text } from "../../messages/providers";
 import type { Api } from "../../common/api";
@@ -34,7 +36,7 @@ const nameOf = (provider: Provider) => (language === "ko" ? provider.nameKo : pr
  * empty, so that the password form still works.
  */
 export function useProviders(): Provider[] | undefined {
-  const { data, problem, isAway } = useLoaded<Provider[]>("/api/login-providers");
+  const { data, problem, isAway } = useLoaded("/api/login-providers");
   return data ?? (problem || isAway ? [] : undefined);
 }
 
@@ -45,7 +47,7 @@ export function ProviderButtons({ providers }: { providers: Provider[] }) {
   if (providers.length === 0) return null;
 
   const begin = async ({ id }: Provider) => {
-    const { url } = await call<Api["ProviderPage"]>("POST", `/api/session/providers/${id}`);
+    const { url } = await call("POST", apiPath("/api/session/providers/{id}", { id }));
     localStorage.setItem(THEN, query.get("then") ?? "/");
     location.assign(url);
   };
@@ -78,7 +80,7 @@ export function ProviderButtons({ providers }: { providers: Provider[] }) {
  * unlink any.
  */
 export function ProviderLinks({ hasPassword }: { hasPassword: boolean }) {
-  const { data: links = [], reload } = useLoaded<Api["ProviderLink"][]>(LINKS);
+  const { data: links = [], reload } = useLoaded(LINKS);
   const providers = useProviders();
   return (
     <>
@@ -90,8 +92,8 @@ export function ProviderLinks({ hasPassword }: { hasPassword: boolean }) {
             key={id}
             title={title}
             button={text.unlink}
-            action={async (body) => {
-              await call("DELETE", `${LINKS}/${id}`, { body });
+            action={async (body: Fields<"password">) => {
+              await call("DELETE", apiPath("/api/users/me/providers/{id}", { id }), { body });
               await reload();
             }}
           >

@@ -1,5 +1,5 @@
+import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/releases";
-import type { Api, SaleEvent, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
 import { Label } from "../../common/pictures";
@@ -11,7 +11,7 @@ import { cancelReminder } from "../release/Reminder";
 
 /** The releases that the customer will be reminded of. */
 export function ReleaseReminders() {
-  const { data, reload } = useLoaded<Api["RemindedRelease"][]>("/api/release-reminders");
+  const { data, reload } = useLoaded("/api/release-reminders");
   if (!data?.length) return null;
   return (
     <>
@@ -26,8 +26,8 @@ export function ReleaseReminders() {
 }
 
 function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
-  const event = useLoaded<SaleEvent>(`/api/events/${id}`).data;
-  const wine = useLoaded<Wine>(event && `/api/products/${event.productId}`).data;
+  const event = useLoaded(apiPath("/api/events/{id}", { id })).data;
+  const wine = useLoaded(event && apiPath("/api/products/{id}", { id: event.productId })).data;
   const { isBusy, problem, run } = useAction();
   if (!event) return null;
   const opensAt = openingOf(event);

@@ -1,17 +1,20 @@
-import type { Campaign, Coupon, Order, PageOf, SaleEvent } from "../../common/api";
+import type { PageOf } from "../../common/api";
+import { apiPath, atPage, type ListPath, type PathFor, type RowOf } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { get, Refused } from "../../common/session";
+
+const size = 100;
 
 /** Everything that the shop stores about the member, gathered from the services. */
 export async function memberData() {
   const orders = [];
-  for (const order of await all<Order>("/api/orders")) {
-    const path = `/api/orders/${order.id}`;
+  for (const order of await all(apiPath("/api/orders", { size }))) {
+    const { id } = order;
     orders.push({
       ...order,
-      timeline: await load(`${path}/timeline`),
-      refunds: await load(`${path}/refunds`),
-      withdrawals: await load(`${path}/withdrawals`),
+      timeline: await load(apiPath("/api/orders/{id}/timeline", { id })),
+      refunds: await load(apiPath("/api/orders/{id}/refunds", { id })),
+      withdrawals: await load(apiPath("/api/orders/{id}/withdrawals", { id })),
     });
   }
   return {
@@ -20,42 +23,46 @@ export async function memberData() {
     logins: await load("/api/users/me/logins"),
     providers: await load("/api/users/me/providers"),
     orders,
-    coupons: await all<Coupon>("/api/coupons"),
-    placesInReleases: await places(await all<SaleEvent>("/api/events"), "/api/events", "entries"),
+    coupons: await all(apiPath("/api/coupons", { size })),
+    placesInReleases: await places(await all(apiPath("/api/events", { size })), (id) =>
+      apiPath("/api/events/{id}/entries/me", { id }),
+    ),
     placesForCoupons: await places(
-      await all<Campaign>("/api/coupon-campaigns"),
-      "/api/coupon-campaigns",
-      "claims",
+      await all(apiPath("/api/coupon-campaigns", { size })),
+      (campaignId) => apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId }),
     ),
     allocations: await load("/api/allocations/me"),
     restockNotices: await load("/api/restock-subscriptions"),
     releaseReminders: await load("/api/release-reminders"),
-    emails: await all("/api/notifications/mine"),
+    emails: await all(apiPath("/api/notifications/mine", { size })),
   };
 }
 
-async function places(lists: { id: string; name: string }[], path: string, kind: string) {
+async function places(
+  lists: { id: string; name: string }[],
+  pathOf: (id: string) => PathFor<"GET", { outcome: string }>,
+) {
   const found = [];
   for (const { id, name } of lists) {
-    const place = await load<object>(`${path}/${id}/${kind}/me`);
+    const place = await load(pathOf(id));
     if (place) found.push({ name, ...place });
   }
   return found;
 }
 
-async function all<T>(path: string): Promise<T[]> {
-  const rows: T[] = [];
+async function all<P extends ListPath>(path: P) {
+  const rows: RowOf<P>[] = [];
   for (let page = 0, pages = 1; page < pages; page++) {
-    const answer = await load<PageOf<T>>(`${path}?size=100&page=${page}`);
-    rows.push(...answer!.content);
-    pages = answer!.page.totalPages;
+    const answer = (await load(atPage(path, page))) as PageOf<RowOf<P>>;
+    rows.push(...answer.content);
+    pages = answer.page.totalPages;
   }
   return rows;
 }
 
 /** Loads a resource, and returns undefined if it does not exist. */
-const load = <T>(path: string): Promise<T | undefined> =>
-  retryWhenLimited(() => get<T>(path)).catch((error: unknown) => {
+const load = <P extends PathFor<"GET">>(path: P) =>
+  retryWhenLimited(() => get(path)).catch((error: unknown) => {
     if (error instanceof Refused && error.problem.status === 404) return undefined;
     throw error;
   });

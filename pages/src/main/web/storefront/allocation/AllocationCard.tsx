@@ -1,7 +1,8 @@
 import { useId, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { releaseTexts } from "../../messages/releases";
-import type { Entry, OwnAllocation, Wine } from "../../common/api";
+import type { OwnAllocation } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, money, time } from "../../common/format";
 import { Label } from "../../common/pictures";
@@ -22,7 +23,7 @@ type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
  */
 export function AllocationCard({ allocation, reload }: Props) {
   const { eventId, name, productId, price, status, quantity, taken, wished, orders } = allocation;
-  const { data: wine } = useLoaded<Wine>(`/api/products/${productId}`);
+  const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
   const text = releaseTexts.allocation;
   const pack = wine?.packSize;
@@ -92,18 +93,18 @@ function Take({ allocation, reload, pack }: Props & { pack: number | undefined }
   const { isBusy, problem, run } = useAction();
   const id = useId();
   const text = releaseTexts.allocation;
-  const path = `/api/events/${eventId}/entries`;
+  const path = apiPath("/api/events/{id}/entries", { id: eventId });
 
   const take = async () => {
     try {
-      const entry = await postOnce<Entry>(path, { quantity: wanted });
+      const entry = await postOnce(path, { quantity: wanted });
       go(`/orders/${entry.orderId}`);
     } finally {
       void reload();
     }
   };
   const decline = async () => {
-    await call("DELETE", `${path}/me`);
+    await call("DELETE", apiPath("/api/events/{id}/entries/me", { id: eventId }));
     await reload();
   };
 

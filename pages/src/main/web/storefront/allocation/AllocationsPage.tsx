@@ -10,7 +10,7 @@ import { AllocationCard } from "./AllocationCard";
  * page.
  */
 export function AllocationsPage() {
-  const loaded = useLoaded<OwnAllocation[]>("/api/allocations/me", () => 30_000);
+  const loaded = useLoaded("/api/allocations/me", () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
   const text = releaseTexts.allocation;
   return (

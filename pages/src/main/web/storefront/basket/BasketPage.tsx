@@ -1,6 +1,6 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/orders";
-import type { Wine } from "../../common/api";
 import { money } from "../../common/format";
 import { Page } from "../../common/Page";
 import { Label } from "../../common/pictures";
@@ -49,7 +49,7 @@ export function BasketPage() {
 }
 
 function Line({ line: { wine, quantity } }: { line: BasketLine }) {
-  const { data, problem } = useLoaded<Wine>(`/api/products/${wine.id}`, () => 10_000);
+  const { data, problem } = useLoaded(apiPath("/api/products/{id}", { id: wine.id }), () => 10_000);
   const isDeleted = problem?.code === "PRODUCT_NOT_FOUND";
   const now = data ?? (isDeleted ? { ...wine, available: 0, forSale: false } : wine);
   const text = orderTexts.basket;

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { placeIn } from "../../common/address";
-import type { Api, Order, PageOf } from "../../common/api";
+import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -22,14 +23,16 @@ const canTakeMore = ({ id, status, fulfilment, packedAt, hold, replaces, boxId =
  */
 export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {
   const [isAsked, setAsked] = useState(false);
-  const { data } = useLoaded<PageOf<Order>>(
-    isAsked || !isFolded ? "/api/orders?status=PREPARING" : undefined,
+  const { data } = useLoaded(
+    isAsked || !isFolded ? apiPath("/api/orders", { status: "PREPARING" }) : undefined,
   );
   const { isBusy, problem, run } = useAction();
   const open = data?.content.filter(canTakeMore);
   const add = ({ id }: Order) =>
     run(async () => {
-      await call("PUT", `/api/orders/${order.id}/box`, { body: { orderId: id } });
+      await call("PUT", apiPath("/api/orders/{id}/box", { id: order.id }), {
+        body: { orderId: id },
+      });
       await reload();
     });
   return (
@@ -64,12 +67,14 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
 
 /** Names the other orders in this order's box. An added order can leave the box until it is paid. */
 export function InBox({ order, reload }: OrderProps) {
-  const { data } = useLoaded<Api["Box"]>(`/api/orders/${order.id}/box`);
+  const { data } = useLoaded(apiPath("/api/orders/{id}/box", { id: order.id }));
   const { problem, run } = useAction();
   const isUnpaid = order.status === "NOTPAYED";
   const others = data && (isUnpaid ? [...data.together, ...data.apart] : data.together);
   const leave = async () => {
-    await call("PUT", `/api/orders/${order.id}/fulfilment`, { body: order.fulfilment });
+    await call("PUT", apiPath("/api/orders/{id}/fulfilment", { id: order.id }), {
+      body: order.fulfilment!,
+    });
     await reload();
   };
   if (!others?.length) return null;

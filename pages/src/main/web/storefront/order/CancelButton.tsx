@@ -1,3 +1,4 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import type { Order } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -7,7 +8,7 @@ import type { OrderProps } from "./OrderProps";
 export const isPaid = ({ status }: Order) => status === "PREPARING" || status === "READY";
 
 export async function cancel({ order, reload }: OrderProps, body: object) {
-  await postOnce(`/api/orders/${order.id}/cancellation`, body);
+  await postOnce(apiPath("/api/orders/{id}/cancellation", { id: order.id }), body);
   await reload();
 }
 

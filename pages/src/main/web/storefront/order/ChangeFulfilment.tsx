@@ -1,4 +1,5 @@
 import { useRef, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { delivery } from "../../messages/delivery";
 import { Failure } from "../../common/Failure";
 import { call } from "../../common/session";
@@ -14,7 +15,9 @@ export function ChangeFulfilment({ order, reload }: OrderProps) {
   const { isBusy, problem, run } = useAction();
   const save = async () => {
     if (!form.current?.reportValidity()) return;
-    await call("PUT", `/api/orders/${order.id}/fulfilment`, { body: fulfilmentIn(form.current) });
+    await call("PUT", apiPath("/api/orders/{id}/fulfilment", { id: order.id }), {
+      body: fulfilmentIn(form.current)!,
+    });
     await reload();
     setOpen(false);
   };

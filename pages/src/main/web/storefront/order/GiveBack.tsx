@@ -1,3 +1,4 @@
+import { apiPath } from "../../common/apiPath";
 import { orderTexts } from "../../messages/orders";
 import type { Order, OrderLine, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
@@ -9,9 +10,9 @@ import { GiveUpButton } from "./GiveUpButton";
 
 /** Loads the returns of an order. Nothing is loaded before the wine has left the shop. */
 export const useWithdrawals = ({ id, status }: Order) =>
-  useLoaded<Withdrawals>(
+  useLoaded(
     ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status)
-      ? `/api/orders/${id}/withdrawals`
+      ? apiPath("/api/orders/{id}/withdrawals", { id })
       : undefined,
   );
 
@@ -25,7 +26,6 @@ export function GiveBack({ order, line, of }: Props) {
   );
   if (!requested) return null;
 
-  const path = "/api/withdrawals";
   const left = line.quantity - requested.reduce((sum, { quantity }) => sum + quantity, 0);
   // There is no deadline until the delivery has been recorded.
   const until = of.data?.until;
@@ -38,7 +38,9 @@ export function GiveBack({ order, line, of }: Props) {
           <button
             class="link"
             type="button"
-            onClick={() => void call("DELETE", `${path}/${id}`).then(of.reload)}
+            onClick={() =>
+              void call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(of.reload)
+            }
           >
             {text.keep}
           </button>
@@ -55,7 +57,7 @@ export function GiveBack({ order, line, of }: Props) {
           title={text.title(orderedTitleOf(line))}
           keep={text.keep}
           action={async (body) => {
-            await call("POST", `/api/orders/${order.id}/withdrawals`, { body });
+            await call("POST", apiPath("/api/orders/{id}/withdrawals", { id: order.id }), { body });
             await of.reload();
           }}
         >

@@ -1,5 +1,7 @@
+import type { Address } from "../../common/api";
+import type { Fields } from "../../common/Field";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { FulfilmentTypes } from "../../common/api";
 import { Change } from "../../common/Change";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -8,15 +10,15 @@ import type { OrderProps } from "./OrderProps";
 
 /** Asks for the address of an order that needed no payment, if the shop offers only delivery. */
 export function MissingAddress({ order, reload }: OrderProps) {
-  const offered = useLoaded<FulfilmentTypes>(order.fulfilment ? undefined : "/api/fulfilment").data;
+  const offered = useLoaded(order.fulfilment ? undefined : "/api/fulfilment").data;
   if (order.fulfilment || !offered || offered.pickup) return null;
   const text = messages.fulfilment;
   return (
     <Change
       title={text.missing}
       button={text.save}
-      action={async ({ note, ...address }) => {
-        await call("PUT", `/api/orders/${order.id}/fulfilment`, {
+      action={async ({ note, ...address }: Fields<"note" | keyof Address>) => {
+        await call("PUT", apiPath("/api/orders/{id}/fulfilment", { id: order.id }), {
           body: { type: "DELIVERY", address, note },
         });
         await reload();

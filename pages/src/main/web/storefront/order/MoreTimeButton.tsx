@@ -1,6 +1,6 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { announce } from "../../common/announce";
-import type { Order } from "../../common/api";
 import { deadline } from "../../common/format";
 import { call } from "../../common/session";
 import { Failure } from "../../common/Failure";
@@ -13,7 +13,10 @@ export function MoreTimeButton({ order, reload }: OrderProps) {
   const text = messages.status.toPay;
   const extend = () =>
     run(async () => {
-      const later = await call<Order>("POST", `/api/orders/${order.id}/payment-extensions`);
+      const later = await call(
+        "POST",
+        apiPath("/api/orders/{id}/payment-extensions", { id: order.id }),
+      );
       announce(text.detail(deadline(later.paymentDueAt!)));
       await reload();
     });

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { delivery as text } from "../../messages/delivery";
-import type { Order, Wine } from "../../common/api";
+import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { go } from "../../common/router";
 import { get } from "../../common/session";
@@ -16,8 +17,8 @@ export function OrderAgain({ order }: { order: Order }) {
   const fillBasket = async () => {
     const lines = await Promise.all(
       order.lines.map(async ({ productId, quantity }) => {
-        const wine = await get<Wine>(`/api/products/${productId}`);
-        const inStock = wine.forSale === false ? 0 : Math.min(quantity, wine.available);
+        const wine = await get(apiPath("/api/products/{id}", { id: productId }));
+        const inStock = wine.forSale ? Math.min(quantity, wine.available) : 0;
         return { wine, quantity, inStock };
       }),
     );

@@ -1,5 +1,6 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Order, Refund, TimelineEntry, Wine } from "../../common/api";
+import type { Order, Refund, TimelineEntry } from "../../common/api";
 import { ordinalEnding } from "../../common/format";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
@@ -116,7 +117,7 @@ function Ended({
   const text = messages.status;
   // The order has no lines if all its bottles were refunded before it ended.
   const line = order.lines[0];
-  const { data: wine } = useLoaded<Wine>(line && `/api/products/${line.productId}`);
+  const { data: wine } = useLoaded(line && apiPath("/api/products/{id}", { id: line.productId }));
   const { title, detail } =
     order.pickup && order.reason === "OVERDUE"
       ? text.notCollected

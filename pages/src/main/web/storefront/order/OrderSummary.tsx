@@ -1,9 +1,10 @@
 import type { ComponentChildren } from "preact";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { delivery } from "../../messages/delivery";
 import { orderTexts } from "../../messages/orders";
 import { placeIn } from "../../common/address";
-import type { Order, OrderLine, Store, Wine } from "../../common/api";
+import type { Order, OrderLine } from "../../common/api";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { language } from "../../common/language";
@@ -117,10 +118,10 @@ function vatIn({ total, conditions }: Order): number {
  */
 function Destination({ order }: { order: Order }) {
   const storeId = order.pickup?.storeId ?? order.fulfilment?.storeId;
-  const { data: stores } = useLoaded<Store[]>(storeId && "/api/stores");
+  const { data: stores } = useLoaded(storeId && "/api/stores");
   const listed = stores?.find(({ id }) => id === storeId);
   // A store that takes no new orders is only in the full list.
-  const all = useLoaded<Store[]>(stores && !listed ? "/api/stores?all=true" : undefined).data;
+  const all = useLoaded(stores && !listed ? apiPath("/api/stores", { all: true }) : undefined).data;
   const store = listed ?? all?.find(({ id }) => id === storeId);
   const address = order.fulfilment?.address;
   if (store)
@@ -148,7 +149,7 @@ function Destination({ order }: { order: Order }) {
 }
 
 function Line({ line, children }: { line: OrderLine; children: ComponentChildren }) {
-  const { data: wine } = useLoaded<Wine>(`/api/products/${line.productId}`);
+  const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: line.productId }));
   const pack = line.packSize ?? wine?.packSize;
   return (
     <li class="line">

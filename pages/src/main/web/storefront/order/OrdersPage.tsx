@@ -1,6 +1,7 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/orders";
-import type { Order, PageOf, Wine } from "../../common/api";
+import type { Order } from "../../common/api";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, money } from "../../common/format";
 import { useChanges } from "../../common/live";
@@ -14,7 +15,7 @@ import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 /** The customer's orders. Those that have to be paid come first. */
 export function OrdersPage() {
-  const loaded = useLoaded<PageOf<Order>>("/api/orders?size=100");
+  const loaded = useLoaded(apiPath("/api/orders", { size: 100 }));
   useChanges((change) => {
     const known = loaded.data?.content.find(({ id }) => id === change?.id);
     if (!change || (change.type === "order" && known?.status !== change.status))
@@ -43,7 +44,7 @@ export function OrdersPage() {
 function Row({ order }: { order: Order }) {
   // The order has no lines if all its bottles were returned.
   const first = order.lines[0];
-  const { data: wine } = useLoaded<Wine>(first && `/api/products/${first.productId}`);
+  const { data: wine } = useLoaded(first && apiPath("/api/products/{id}", { id: first.productId }));
   const more = order.lines.length - 1;
   return (
     <li class="line">

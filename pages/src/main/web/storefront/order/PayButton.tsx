@@ -1,6 +1,7 @@
 import type { RefObject } from "preact";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Order, PaymentSession } from "../../common/api";
+import type { Order } from "../../common/api";
 import { money } from "../../common/format";
 import { go } from "../../common/router";
 import { Away, call, Refused } from "../../common/session";
@@ -30,10 +31,10 @@ export function PayButton({ order, total, form }: Props) {
     if (form.current && !form.current.reportValidity()) return;
     const fulfilment = fulfilmentIn(form.current);
     return run(async () => {
-      const path = `/api/orders/${order.id}`;
-      const choose = () => call("PUT", `${path}/fulfilment`, { body: fulfilment });
-      if (fulfilment) await repeatWhileAway(choose, ATTEMPTS);
-      go((await repeatWhileAway(() => startSession(path), ATTEMPTS)).url);
+      const path = apiPath("/api/orders/{id}/fulfilment", { id: order.id });
+      if (fulfilment)
+        await repeatWhileAway(() => call("PUT", path, { body: fulfilment }), ATTEMPTS);
+      go((await repeatWhileAway(() => startSession(order.id), ATTEMPTS)).url);
     });
   };
   return (
@@ -47,10 +48,10 @@ export function PayButton({ order, total, form }: Props) {
 }
 
 /** No money moves yet, so the request can be repeated if the provider is too busy. */
-async function startSession(path: string) {
+async function startSession(id: string) {
   try {
     const body = { termsVersion: shop.terms };
-    return await call<PaymentSession>("POST", `${path}/payment-sessions`, { body });
+    return await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }), { body });
   } catch (error) {
     const isBusy = error instanceof Refused && error.problem.code === "PAYMENT_UNAVAILABLE";
     throw isBusy ? new Away(error.retryAfter) : error;

@@ -39,8 +39,7 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
   const text = orderTexts.timeline;
   const { step, outcome, reason } = entry;
   // The amount and the bottles are taken from the entry, which has them as they were at its time,
-  // while the order has only the current ones. The previous version of the orchestrator sends
-  // entries without them.
+  // while the order has only the current ones.
   const { amount, bottles } = entry;
   const withAmount = (words: (amount: number) => string) =>
     amount === undefined ? entry.detail : words(amount);

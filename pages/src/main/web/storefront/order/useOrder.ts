@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Order, OrderStatus, Refund, TimelineEntry } from "../../common/api";
+import type { Order, OrderStatus } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { isConnected, pushedOrders, useChanges } from "../../common/live";
 import { useQuery } from "../../common/router";
 import { useLoaded } from "../../common/useLoaded";
@@ -20,18 +21,20 @@ const NEVER_PAID: OrderStatus[] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING", 
 export function useOrder(id: string, isOfRelease = false) {
   const [waitsForPush, setWaitsForPush] = useState(isOfRelease && pushedOrders.has(id));
   const [pushed, take] = useState(pushedOrders.get(id));
-  const asked = useLoaded<Order>(waitsForPush ? undefined : `/api/orders/${id}`);
+  const asked = useLoaded(waitsForPush ? undefined : apiPath("/api/orders/{id}", { id }));
   const order = newer(asked.data, pushed);
   const status = order?.status;
   // The timeline is not loaded while a payment is being sent, because it is about to change and the
   // shop may be very busy.
   const [query] = useQuery();
   const hasTimeline = isOfRelease ? ENDED.includes(status!) : !query.get("paymentKey");
-  const timeline = useLoaded<TimelineEntry[]>(
-    hasTimeline ? `/api/orders/${id}/timeline` : undefined,
+  const timeline = useLoaded(
+    hasTimeline ? apiPath("/api/orders/{id}/timeline", { id }) : undefined,
   );
-  const refunds = useLoaded<Refund[]>(
-    status && !NEVER_PAID.includes(status) ? `/api/orders/${id}/refunds?all=true` : undefined,
+  const refunds = useLoaded(
+    status && !NEVER_PAID.includes(status)
+      ? apiPath("/api/orders/{id}/refunds", { id, all: true })
+      : undefined,
     (all) => (all.some((refund) => refund.status === "PENDING") ? SLOW_PACE : undefined),
   );
   const reload = () => {

@@ -1,4 +1,5 @@
 import { useEffect } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
 import { Refused } from "../../common/session";
@@ -36,7 +37,7 @@ export function usePayment({ order, reload }: OrderProps) {
  */
 async function pay(id: string, token: string) {
   try {
-    await payOnce(`/api/orders/${id}/payment`, { method: "CARD", token });
+    await payOnce(apiPath("/api/orders/{id}/payment", { id }), { method: "CARD", token });
     return undefined;
   } catch (error) {
     if (error instanceof Refused) return error.problem;

@@ -10,15 +10,16 @@ type Props = { event: SaleEvent; data: Statistics; pack: number | undefined };
 /** The results of an ended sale event, with the check of its admission log. */
 export function Aftermath({ event, data, pack }: Props) {
   const text = aftermathTexts;
+  const { requests = 0, admitted = 0, paid = 0 } = data;
   // A lottery that was called off has lots, but no admissions.
-  const check = (data.admitted > 0 || isDrawn(event)) && <ReceiptCheck event={event} />;
-  if (data.requests === 0) return <>{check}</>;
+  const check = (admitted > 0 || isDrawn(event)) && <ReceiptCheck event={event} />;
+  if (requests === 0) return <>{check}</>;
   const start = Date.parse(event.startsAt);
   const soldOutAt = data.series.find(({ soldOut = 0 }) => soldOut > 0)?.at;
   return (
     <>
       <section class="stack" aria-labelledby="rush">
-        <h2 id="rush">{text.title(data.requests, event.quantity, pack)}</h2>
+        <h2 id="rush">{text.title(requests, event.quantity, pack)}</h2>
         <RushChart series={data.series} />
         <dl class="stats">
           {soldOutAt && (
@@ -31,7 +32,7 @@ export function Aftermath({ event, data, pack }: Props) {
           )}
           <div>
             <dt>{text.paid}</dt>
-            <dd>{messages.units(data.paid, pack)}</dd>
+            <dd>{messages.units(paid, pack)}</dd>
           </div>
         </dl>
       </section>

@@ -1,3 +1,4 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { releaseTexts } from "../../messages/releases";
 import type { Entry } from "../../common/api";
@@ -26,7 +27,7 @@ export function InLottery({ event, entry, pack, reload }: Props) {
       <p class="soft">{text.stay(time(entry.drawAt))}</p>
       <div class="row">
         <LeaveQueue
-          place={`/api/events/${event}/entries/me`}
+          place={apiPath("/api/events/{id}/entries/me", { id: event })}
           reload={reload}
           text={{ ...text, stay: text.keep }}
         />
@@ -37,7 +38,11 @@ export function InLottery({ event, entry, pack, reload }: Props) {
 
 export const LotReceipt = ({ event }: { event: string }) => (
   <div>
-    <SaveReceipt path={`/api/events/${event}/lots/me`} label={text.save} none={text.none} />
+    <SaveReceipt
+      path={apiPath("/api/events/{id}/lots/me", { id: event })}
+      label={text.save}
+      none={text.none}
+    />
     <p class="soft">{text.detail}</p>
   </div>
 );

@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import type { SaleEvent } from "../../common/api";
 import { Failure } from "../../common/Failure";
-import { remember, type Member } from "../../common/member";
+import { remember } from "../../common/member";
 import { isLoggedIn, refresh } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -12,7 +12,7 @@ import { advertisingTexts as text } from "../../messages/advertising";
  * the group since the login, so the stored member and the access token are renewed.
  */
 export function Invitation({ to: { tiers = [] } }: { to: SaleEvent }) {
-  const me = useLoaded<Member>(isLoggedIn() ? "/api/users/me" : undefined).data;
+  const me = useLoaded(isLoggedIn() ? "/api/users/me" : undefined).data;
   const { problem, run } = useAction();
   const isInvited = tiers.some(({ groupId }) => groupId && me?.groups?.includes(groupId));
   useEffect(() => {

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/releases";
-import type { Entry, SaleEvent } from "../../common/api";
+import type { SaleEvent } from "../../common/api";
 import { milliseconds } from "../../common/format";
 import { get, getText, isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -11,9 +12,12 @@ import { announcedHash } from "./lottery";
 
 /** Verifies a receipt against the published admission log, in the browser and not on the shop's server. */
 export function ReceiptCheck({ event }: { event: SaleEvent }) {
-  const path = `/api/events/${event.id}`;
-  const entry = useLoaded<Entry>(isLoggedIn() ? `${path}/entries/me` : undefined);
-  const lot = useLoaded<{ receipt: string }>(entry.problem && `${path}/lots/me`).data;
+  const entry = useLoaded(
+    isLoggedIn() ? apiPath("/api/events/{id}/entries/me", { id: event.id }) : undefined,
+  );
+  const lot = useLoaded(
+    entry.problem && apiPath("/api/events/{id}/lots/me", { id: event.id }),
+  ).data;
   const mine = entry.data?.outcome === "ADMITTED" ? entry.data : lot;
   const [verdict, setVerdict] = useState<Verdict>();
   const { isBusy, problem, run } = useAction();
@@ -23,11 +27,13 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
     submit.preventDefault();
     const receipt = new FormData(submit.currentTarget as HTMLFormElement).get("receipt");
     void run(async () => {
-      const [log, { keys }] = await Promise.all([
-        getText(`${path}/admissions`),
-        get<{ keys: JsonWebKey[] }>("/api/events/receipt-keys"),
+      const [log, keySet] = await Promise.all([
+        getText(apiPath("/api/events/{id}/admissions", { id: event.id })),
+        get("/api/events/receipt-keys"),
       ]);
-      const loadLots = () => getText(`${path}/lots`);
+      // The OpenAPI document leaves the form of the keys to RFC 7517.
+      const keys = keySet["keys"] as JsonWebKey[];
+      const loadLots = () => getText(apiPath("/api/events/{id}/lots", { id: event.id }));
       setVerdict(
         await verifyPlace(event.id, String(receipt), log, keys, announcedHash(event), loadLots),
       );
@@ -58,10 +64,13 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
       <Failure of={problem} />
       <div role="status">{verdict && <Result of={verdict} />}</div>
       <p class="row">
-        <a href={`${path}/admissions`} download="admissions.ndjson">
+        <a
+          href={apiPath("/api/events/{id}/admissions", { id: event.id })}
+          download="admissions.ndjson"
+        >
           {text.download}
         </a>
-        <a href={`${path}/lots`} download="lots.ndjson">
+        <a href={apiPath("/api/events/{id}/lots", { id: event.id })} download="lots.ndjson">
           {releaseTexts.lot.download}
         </a>
       </p>

@@ -1,6 +1,7 @@
 import { useRef } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { SaleEvent, Statistics, Wine } from "../../common/api";
+import type { SaleEvent } from "../../common/api";
 import { now } from "../../common/clock";
 import { day, number, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -24,12 +25,12 @@ function pace(event: SaleEvent) {
 
 /** The page of a sale event, which is used before, during and after the sale. */
 export function ReleasePage({ id }: { id: string }) {
-  const loaded = useLoaded<SaleEvent>(`/api/events/${id}`, pace, true);
+  const loaded = useLoaded(apiPath("/api/events/{id}", { id }), pace, true);
   const event = loaded.data;
-  const product = useLoaded<Wine>(event && `/api/products/${event.productId}`);
+  const product = useLoaded(event && apiPath("/api/products/{id}", { id: event.productId }));
   const wine = product.data;
-  const results = useLoaded<Statistics>(
-    event?.status === "CLOSED" ? `/api/events/${id}/statistics` : undefined,
+  const results = useLoaded(
+    event?.status === "CLOSED" ? apiPath("/api/events/{id}/statistics", { id }) : undefined,
   );
   const hasGroup = !!event?.tiers?.some((tier) => tier.groupId);
   const later = useLaterPages(hasGroup || event?.status === "CLOSED");

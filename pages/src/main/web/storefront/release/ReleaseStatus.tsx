@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import type { Entry, SaleEvent, Wine } from "../../common/api";
@@ -229,7 +230,10 @@ function WaitingRoom(props: {
       <p>{text.left(event.remaining, entry.position - 1, props.pack)}</p>
       <p class="soft">{text.placeIsKept}</p>
       <div class="row">
-        <LeaveQueue place={`/api/events/${event.id}/entries/me`} reload={props.reload} />
+        <LeaveQueue
+          place={apiPath("/api/events/{id}/entries/me", { id: event.id })}
+          reload={props.reload}
+        />
       </div>
     </StatusPanel>
   );
@@ -256,7 +260,10 @@ function InQueue({ event, position, reload, pack }: InQueueProps) {
         {event.paymentWindow && text.timeToPay(duration(secondsOf(event.paymentWindow)))}
       </p>
       <div class="row">
-        <LeaveQueue place={`/api/events/${event.id}/entries/me`} reload={reload} />
+        <LeaveQueue
+          place={apiPath("/api/events/{id}/entries/me", { id: event.id })}
+          reload={reload}
+        />
       </div>
     </StatusPanel>
   );

@@ -1,6 +1,7 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { releaseTexts } from "../../messages/releases";
-import type { PageOf, SaleEvent, Wine } from "../../common/api";
+import type { SaleEvent } from "../../common/api";
 import { longDay, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
 import { Label } from "../../common/pictures";
@@ -10,7 +11,7 @@ import { titleOf } from "../../common/wineTexts";
 
 /** All sale events, the next one first. */
 export function ReleasesPage() {
-  const loaded = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", () => 30_000);
+  const loaded = useLoaded(apiPath("/api/events", { size: 100 }), () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
   const text = releaseTexts.releases;
   const byStart = loaded.data.content.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt));
@@ -44,7 +45,7 @@ const LOOKS = {
 } satisfies Record<SaleEvent["status"], string>;
 
 function Row({ event }: { event: SaleEvent }) {
-  const { data: wine, problem } = useLoaded<Wine>(`/api/products/${event.productId}`);
+  const { data: wine, problem } = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
   if (problem?.code === "PRODUCT_NOT_FOUND") return null;
   const price = event.price ?? wine?.price;
   return (

@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/releases";
 import type { SaleEvent, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
@@ -12,7 +13,7 @@ import { reminderKey } from "./reminderKey";
 type Props = { event: SaleEvent; wine: Wine | undefined; onClose: () => void };
 
 export async function cancelReminder(release: string) {
-  await call("DELETE", `/api/events/${release}/reminder`);
+  await call("DELETE", apiPath("/api/events/{id}/reminder", { id: release }));
   localStorage.removeItem(reminderKey(release));
 }
 
@@ -26,7 +27,7 @@ export function Reminder({ event, wine, onClose }: Props) {
   const close = () => dialog.current!.close();
 
   const request = async () => {
-    await call("PUT", `/api/events/${event.id}/reminder`);
+    await call("PUT", apiPath("/api/events/{id}/reminder", { id: event.id }));
     localStorage.setItem(reminderKey(event.id), "set");
     setSet(true);
   };

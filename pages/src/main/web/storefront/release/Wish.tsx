@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/releases";
 import type { OwnWish } from "../../common/api";
 import { Change } from "../../common/Change";
@@ -22,9 +23,9 @@ type Props = {
  * Lets the customer say how many more bottles they would like. Staff grant them after the release.
  */
 export function Wish({ event, detail, isNew, pack }: Props) {
-  const path = `/api/events/${event}/wishes/me`;
+  const path = apiPath("/api/events/{id}/wishes/me", { id: event });
   const [mayExist, setMayExist] = useState(!isNew);
-  const loaded = useLoaded<OwnWish>(mayExist ? path : undefined);
+  const loaded = useLoaded(mayExist ? path : undefined);
   const wish: OwnWish | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);
   const reload = async () => (mayExist ? loaded.reload() : setMayExist(true));
   const { isBusy, problem, run } = useAction();

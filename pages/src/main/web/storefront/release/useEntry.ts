@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Entry, SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
@@ -22,9 +23,11 @@ export type Wanted = { quantity: number; acceptsFewer: boolean };
 
 /** The customer's entry in a sale event, and the function that enters. */
 export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
-  const path = `/api/events/${event.id}/entries`;
+  const path = apiPath("/api/events/{id}/entries", { id: event.id });
   const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(event.id));
-  const before = useLoaded<Entry>(isBack ? `${path}/me` : undefined);
+  const before = useLoaded(
+    isBack ? apiPath("/api/events/{id}/entries/me", { id: event.id }) : undefined,
+  );
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
   const { isBusy, problem, run } = useAction();
@@ -50,7 +53,7 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
 
   const find = async () => {
     try {
-      setEntered(await call<Entry>("GET", `${path}/me`));
+      setEntered(await call("GET", apiPath("/api/events/{id}/entries/me", { id: event.id })));
     } catch (error) {
       if (!(error instanceof Refused) || error.problem.code !== "ENTRY_NOT_FOUND") throw error;
       setEntered(null);
@@ -64,12 +67,14 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
       const body = wanted.quantity > 1 ? wanted : { quantity: 1 };
       for (;;) {
         try {
-          return setEntered(await enterOnce<Entry>(path, body, ticket));
+          return setEntered(await enterOnce(path, body, ticket));
         } catch (error) {
           const code = error instanceof Refused ? error.problem.code : undefined;
           if (code === "ALREADY_ENTERED" && !bought) {
             setBack(true);
-            return setEntered(await call<Entry>("GET", `${path}/me`));
+            return setEntered(
+              await call("GET", apiPath("/api/events/{id}/entries/me", { id: event.id })),
+            );
           }
           const openings = [event, ...(event.tiers ?? [])].map((it) =>
             Date.parse("opensAt" in it ? it.opensAt : it.startsAt),

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { entered } from "../../common/apiPath";
 import { messages } from "../../messages";
 import type { WineType } from "../../common/api";
 import { isInWon } from "../../common/format";
@@ -7,10 +8,10 @@ import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
 import { Glass } from "../Glass";
 import { SuggestingField } from "./SuggestingField";
-import { FacetFilters, FACETS } from "../../common/FacetFilters";
+import { FacetFilters, FACET_NAMES } from "../../common/FacetFilters";
 import { laterPart } from "../laterPart";
 
-const NAMES = ["q", "type", "available", "maxPrice", "sort", "page", ...Object.keys(FACETS)];
+const NAMES = ["q", "type", "available", "maxPrice", "sort", ...FACET_NAMES] as const;
 const PRICES = isInWon ? [50_000, 100_000, 300_000] : [2_000, 5_000, 20_000];
 const WINES_PER_PAGE = 24;
 
@@ -19,15 +20,13 @@ const text = messages.shelf;
 const Choices = laterPart((later) => later.FacetChoices);
 
 /** Converts the query parameters of the page's URL into a search for the API. */
-export function searchOf(query: URLSearchParams): URLSearchParams {
-  const search = new URLSearchParams({ size: String(WINES_PER_PAGE) });
-  if (query.get("q")) search.set("partial", "true");
-  else search.set("sort", "newest");
-  for (const name of NAMES) {
-    const value = query.get(name);
-    if (value) search.set(name, value);
-  }
-  if (language === "ko" && search.get("sort") === "name") search.set("sort", "nameKo");
+export function searchOf(query: URLSearchParams) {
+  const search = {
+    size: WINES_PER_PAGE,
+    ...(query.get("q") ? { partial: true } : { sort: "newest" }),
+    ...entered(query, NAMES),
+  };
+  if (language === "ko" && search.sort === "name") return { ...search, sort: "nameKo" };
   return search;
 }
 

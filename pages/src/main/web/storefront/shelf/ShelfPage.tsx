@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
+import { apiPath, entered } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Api, OwnAllocation, PageOf, SaleEvent, Wine } from "../../common/api";
 import { now } from "../../common/clock";
 import { time } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -15,8 +15,6 @@ import { ReleaseBanner } from "./ReleaseBanner";
 import { Welcome } from "./Welcome";
 import { salesOf } from "../../common/sales";
 import { Pagination } from "../../common/Pagination";
-
-type Found = Api["FoundProducts"];
 
 const everyHalfMinute = () => 30_000;
 
@@ -38,18 +36,23 @@ function useSearching(query: URLSearchParams) {
 export function ShelfPage() {
   const [query] = useQuery();
   const isSearching = useSearching(query);
-  const wines = useLoaded<Found>(`/api/products?${searchOf(query)}`, everyHalfMinute);
-  const events = useLoaded<PageOf<SaleEvent>>("/api/events", everyHalfMinute);
+  const wines = useLoaded(
+    apiPath("/api/products", { ...searchOf(query), ...entered(query, ["page"]) }),
+    everyHalfMinute,
+  );
+  const events = useLoaded("/api/events", everyHalfMinute);
   const releases = (events.data?.content ?? [])
     .filter(({ status }) => status !== "CLOSED")
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt));
   const first = releases.find(({ status }) => status !== "SOLD_OUT");
   const listed = wines.data?.content.find(({ id }) => id === first?.productId);
-  const released = useLoaded<Wine>(
-    first && wines.data && !listed ? `/api/products/${first.productId}` : undefined,
+  const released = useLoaded(
+    first && wines.data && !listed
+      ? apiPath("/api/products/{id}", { id: first.productId })
+      : undefined,
   );
   const hasCards = !isSearching && isLoggedIn();
-  const allocations = useLoaded<OwnAllocation[]>(isLoggedIn() ? "/api/allocations/me" : undefined);
+  const allocations = useLoaded(isLoggedIn() ? "/api/allocations/me" : undefined);
   const later = useLaterPages(hasCards);
   // Creating the first date format is slow. Doing it while the wines load keeps it from delaying
   // them.

@@ -1,13 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Api } from "../../common/api";
 import { language } from "../../common/language";
 import { go, useQuery } from "../../common/router";
 import type { WordsProps } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
-
-type Suggestions = Api["Suggestions"];
 
 /**
  * A search field that suggests grapes, regions, countries and wines. It is a WAI-ARIA combobox,
@@ -18,8 +16,8 @@ export function SuggestingField({ field, ...input }: WordsProps) {
   const q = query.get("q");
   const [isTyping, setTyping] = useState(false);
   const [active, setActive] = useState(-1);
-  const { data } = useLoaded<Suggestions>(
-    isTyping && q ? `/api/products/suggestions?${new URLSearchParams({ q })}` : undefined,
+  const { data } = useLoaded(
+    isTyping && q ? apiPath("/api/products/suggestions", { q }) : undefined,
   );
   useEffect(() => setActive(-1), [data, isTyping]);
 

@@ -20,7 +20,7 @@ export function BuyBox({ wine }: { wine: Wine }) {
       <Price of={wine} />
       <Quantity
         id="quantity"
-        label={(wine.packSize ?? 1) > 1 ? text.packs : text.quantity}
+        label={wine.packSize > 1 ? text.packs : text.quantity}
         value={quantity}
         available={wine.available}
         onChange={(next) => {

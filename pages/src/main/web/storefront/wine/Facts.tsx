@@ -9,15 +9,15 @@ import { Glass } from "../Glass";
 export function Facts({ of: wine }: { of: Wine }) {
   const text = messages.wine.facts;
   const { country, region, grapes, pairings, critics } = termsOf(wine);
-  const scores = wine.scores?.map(({ critic, points, outOf }, index) => (
+  const scores = wine.scores.map(({ critic, points, outOf }, index) => (
     <p>
-      <b>{points}</b>/{outOf} {critics?.[index] ?? critic}
+      <b>{points}</b>/{outOf} {critics[index] ?? critic}
     </p>
   ));
   const facts: [name: string, value: ComponentChildren][] = [
     [text.tastingNote, tastingNoteOf(wine)],
-    [text.pairings, pairings?.join(", ")],
-    [text.scores, scores?.length && scores],
+    [text.pairings, pairings.join(", ")],
+    [text.scores, scores.length && scores],
     [text.producer, producerOf(wine)],
     [
       text.type,

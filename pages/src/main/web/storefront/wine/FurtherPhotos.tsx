@@ -7,7 +7,7 @@ import { titleOf } from "../../common/wineTexts";
  * click enlarges a photo.
  */
 export const FurtherPhotos = ({ of: wine }: { of: Wine }) =>
-  wine.photos?.[1] ? (
+  wine.photos[1] ? (
     <ul class="row further-photos">
       {wine.photos.slice(1).map((src, index) => {
         const id = `photo-${index}`;

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Api, Order, PageOf, Wine } from "../../common/api";
+import type { Order, Wine } from "../../common/api";
 import { ordinalEnding } from "../../common/format";
 import { call, isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -17,9 +18,9 @@ import { Quantity } from "../Quantity";
 /** Lets the customer join the queue for a sold-out wine, or ask for a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
   const isMember = isLoggedIn();
-  const notice = `/api/products/${wine.id}/restock-subscription`;
-  const waiting = useLoaded<PageOf<Order>>(isMember ? "/api/orders?status=RESERVED" : undefined);
-  const subscription = useLoaded<Api["RestockSubscription"]>(isMember ? notice : undefined);
+  const notice = apiPath("/api/products/{id}/restock-subscription", { id: wine.id });
+  const waiting = useLoaded(isMember ? apiPath("/api/orders", { status: "RESERVED" }) : undefined);
+  const subscription = useLoaded(isMember ? notice : undefined);
   const [wanted, want] = useState<"RESERVE" | "NOTIFY">("RESERVE");
   const [quantity, setQuantity] = useState(1);
   const { coupon, field } = useCouponChoice(wine.price * quantity);
@@ -48,7 +49,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const howMany = (
     <Quantity
       id="quantity"
-      label={(wine.packSize ?? 1) > 1 ? messages.wine.packs : messages.wine.quantity}
+      label={wine.packSize > 1 ? messages.wine.packs : messages.wine.quantity}
       value={quantity}
       available={Infinity}
       onChange={setQuantity}

@@ -1,5 +1,5 @@
+import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { OwnAllocation, PageOf, SaleEvent, Wine } from "../../common/api";
 import { Availability } from "../../common/Availability";
 import { Page } from "../../common/Page";
 import { Bottle } from "../../common/pictures";
@@ -23,10 +23,10 @@ const everyHalfMinute = () => 30_000;
 const isAwaited = ({ data, problem, isAway }: Loaded<unknown>) => !data && !problem && !isAway;
 
 export function WinePage({ id }: { id: string }) {
-  const loaded = useLoaded<Wine>(`/api/products/${id}`, everyTenSeconds);
+  const loaded = useLoaded(apiPath("/api/products/{id}", { id }), everyTenSeconds);
   const wine = loaded.data;
-  const events = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", everyHalfMinute);
-  const allocations = useLoaded<OwnAllocation[]>(isLoggedIn() ? "/api/allocations/me" : undefined);
+  const events = useLoaded(apiPath("/api/events", { size: 100 }), everyHalfMinute);
+  const allocations = useLoaded(isLoggedIn() ? "/api/allocations/me" : undefined);
   const { release, share } = wine ? salesOf(wine, events.data?.content, allocations.data) : {};
   const isSoldOut = wine?.available === 0 && wine.forSale && !release && !isAwaited(events);
   const later = useLaterPages(!!share || !!isSoldOut);
@@ -63,7 +63,7 @@ export function WinePage({ id }: { id: string }) {
           {release && <ReleaseBox release={release} wine={wine} />}
           {wine.available > 0 ? (
             <BuyBox wine={wine} />
-          ) : release || share ? null : wine.forSale === false ? (
+          ) : release || share ? null : !wine.forSale ? (
             <p class="notice">{messages.wine.offSale}</p>
           ) : (
             <SoldOutBox wine={wine} />

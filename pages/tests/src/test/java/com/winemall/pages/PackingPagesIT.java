@@ -310,10 +310,7 @@ class PackingPagesIT {
     private void paid(String id, Map<String, Object> fulfilment) {
         var lines =
                 List.of(
-
-                        // As an earlier version stored it: without the producer and the Korean
-                        // title.
-                        line(FakeShop.ALMAVIVA, "Almaviva 2020", 2),
+                        line(FakeShop.ALMAVIVA, "Viña Almaviva 2020", 2),
                         line(CLOUDY_BAY, "Cloudy Bay Sauvignon Blanc 2023, 1.5 l", 1));
         var order = shop.order(id, lines, 30_000, 0);
         order.putAll(Map.of("status", "PREPARING", "fulfilment", fulfilment, "customerId", "kim"));

@@ -78,7 +78,19 @@ class PicturesIT {
     })
     void bottle(String type, String name, Page page) throws IOException {
         var wine = shop.wines.get(FakeShop.ALMAVIVA);
-        wine.remove("localized");
+        var names =
+                Map.of(
+                        "country",
+                        "",
+                        "region",
+                        "",
+                        "grapes",
+                        List.of(),
+                        "pairings",
+                        List.of(),
+                        "critics",
+                        List.of());
+        wine.put("localized", Map.of("en", names, "ko", names));
         List.of("producer", "country", "region").forEach(field -> wine.put(field, ""));
         wine.put("vintage", null);
         wine.putAll(Map.of("type", type, "name", name));
