@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- Bundled, not shipped. -->
+    <!-- Bundled, not shipped. versions.test.js compares them with package.json. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>luxon</artifactId>
@@ -169,18 +169,6 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-test</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.webjars.npm</groupId>
-          <artifactId>prettier</artifactId>
-          <version>${prettier.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.webjars.npm</groupId>
-          <artifactId>typescript</artifactId>
-          <version>${typescript.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

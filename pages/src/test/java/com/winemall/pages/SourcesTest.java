@@ -22,10 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks types, format and texts of the sources, on the Node.js that comes with Playwright.
+/// Checks types and texts of the sources, on the Node.js that comes with Playwright.
 class SourcesTest {
-
-    private static final String MODULES = "target/web/node_modules/";
 
     /// Money, law and payment providers of Korea.
     private static final Pattern KOREAN =
@@ -62,13 +60,12 @@ class SourcesTest {
                 .isEqualTo(run("src/test/web/schemas.mjs"));
     }
 
-    /// The pages in `payment` are checked against the types that Stripe and PortOne publish for
-    /// their scripts. Only npm has those.
+    /// This includes `calls.test-d.ts`, whose wrong calls of the API must not compile.
     @Test
     void sources_have_no_type_errors() throws Exception {
         assumeTrue(hasPackages, "Install npm to check the types");
 
-        assertThat(run(MODULES + "typescript/lib/tsc.js", "--pretty", "false")).isEmpty();
+        assertThat(run("node_modules/typescript/lib/tsc.js", "--pretty", "false")).isEmpty();
     }
 
     @Test
@@ -82,13 +79,6 @@ class SourcesTest {
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "npm")));
     }
 
-    /// To format them: `prettier --write src/main/web`.
-    @Test
-    @Tag("slow")
-    void sources_are_formatted() throws Exception {
-        assertThat(run(MODULES + "prettier/bin/prettier.cjs", "--list-different", "src")).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({"en, Delivery to an address", "ko, 주소지로 배송"})
     void a_shop_abroad_says_nothing_of_korean_rules(String language, String known)
@@ -98,21 +88,6 @@ class SourcesTest {
         assertThat(run("src/test/web/texts.mjs", esbuild, language))
                 .contains(known)
                 .doesNotContainPattern(KOREAN);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Australia/Sydney, 2027-10-02T19:00, 2027-10-02T09:00, 2027-10-02T19:00",
-        "America/New_York, 2027-03-14T04:00, 2027-03-14T08:00, 2027-03-14T04:00",
-        "Europe/Paris, 2027-03-28T02:30, 2027-03-28T01:30, 2027-03-28T03:30",
-        "Europe/Paris, 2027-10-31T02:30, 2027-10-31T00:30, 2027-10-31T02:30"
-    })
-    void a_typed_time_is_right_near_a_change_of_the_clocks(
-            String zone, String typed, String utc, String shown) throws Exception {
-        var esbuild = System.getProperty("esbuild", "target/web/esbuild");
-
-        assertThat(run("src/test/web/typedTime.mjs", esbuild, zone, typed).strip())
-                .isEqualTo(utc + ":00.000Z " + shown);
     }
 
     /// Durations are settings of the services: a text gets them as a parameter. "Less than a

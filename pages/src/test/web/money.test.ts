@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import type { Coupon, Discount } from "../../main/web/common/api";
+import { discountOf } from "../../main/web/storefront/coupons";
+import { openPage } from "./page";
+
+test.each([
+  ["KRW", 0, "en", "123,450 won"],
+  ["KRW", 0, "ko", "123,450원"],
+  ["EUR", 2, "en", "€1,234.50"],
+  ["HUF", 2, "en", "HUF\u00a01,234.50"],
+])(
+  "%s with %i decimals is written in %s as %s",
+  async (currency, currencyDigits, language, shown) => {
+    openPage({ currency, currencyDigits }, language);
+    const { money } = await import("../../main/web/common/format");
+
+    expect(money(123_450)).toBe(shown);
+  },
+);
+
+test.each([
+  ["19.99", 2, 1999],
+  ["1.10", 2, 110],
+  ["0.00", 2, 0],
+  ["1.005", 3, 1005],
+  ["45000", 0, 45_000],
+])(
+  "the typed amount %s loses nothing on its way to the API and back",
+  async (typed, currencyDigits, minor) => {
+    openPage({ currencyDigits });
+    const { amountOf, typedAmount } = await import("../../main/web/console/MoneyField");
+
+    expect(amountOf(typed)).toBe(minor);
+    expect(typedAmount(minor)).toBe(typed);
+  },
+);
+
+test.each<[string, Discount, number]>([
+  ["an amount is taken off", { type: "AMOUNT", value: 500 }, 500],
+  ["an amount ends at the subtotal", { type: "AMOUNT", value: 5000 }, 1999],
+  ["a percentage is rounded down", { type: "PERCENT", value: 10 }, 199],
+  ["a percentage ends at its maximum", { type: "PERCENT", value: 10, max: 150 }, 150],
+])("with a coupon, %s", (_, discount, expected) => {
+  expect(discountOf({ discount } as Coupon, 1999)).toBe(expected);
+});

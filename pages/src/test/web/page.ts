@@ -1,0 +1,20 @@
+import { afterEach, beforeEach, vi } from "vitest";
+import type { Api } from "../../main/web/common/api";
+
+/**
+ * Writes the shop into the document, as the gateway does. The sources read it while they are loaded,
+ * so a test imports them after this call.
+ */
+export function openPage(shop: Api["ShopView"] = {}, language = "en") {
+  const inKorea = { country: "KR", currency: "KRW", currencyDigits: 0, zone: "Asia/Seoul" };
+  document.documentElement.dataset["shop"] = JSON.stringify({ ...inKorea, ...shop });
+  localStorage.setItem("language", language);
+  vi.resetModules();
+}
+
+beforeEach(() => {
+  localStorage.clear();
+  openPage();
+});
+
+afterEach(() => void vi.useRealTimers());

@@ -1,0 +1,63 @@
+import { expect, test, vi } from "vitest";
+import { openPage } from "./page";
+
+const clock = () => import("../../main/web/common/clock");
+const format = () => import("../../main/web/common/format");
+
+test("each response narrows the estimate of the server's time", async () => {
+  const { now, observe } = await clock();
+  vi.setSystemTime(10_000);
+  expect(now()).toBe(10_000);
+
+  observe(61_000, 1, 2_000);
+  expect(now()).toBe(70_000);
+
+  observe(63_600, 3_001, 3_200);
+  expect(now()).toBe(70_500);
+
+  observe(65_000, 4_001, 9_000);
+  expect(now()).toBe(70_500);
+});
+
+test("the estimate starts again after a clock was adjusted", async () => {
+  const { now, observe } = await clock();
+  vi.setSystemTime(10_000);
+  observe(61_000, 1, 2_000);
+
+  observe(3_100, 3_001, 3_200);
+
+  expect(now()).toBe(10_000);
+});
+
+test("a deadline names its day unless that is today in the shop's zone", async () => {
+  const { deadline } = await format();
+  vi.setSystemTime("2026-12-03T14:00:00Z");
+
+  expect(deadline("2026-12-03T14:59:00Z")).toBe("23:59");
+  expect(deadline("2026-12-03T15:00:00Z")).toMatch(/^Friday,? 4 December 00:00$/);
+});
+
+test.each([
+  ["PT59S", "59 seconds"],
+  ["PT1M59S", "1 minute"],
+  ["PT1H30M", "90 minutes"],
+  ["PT71H59M", "71 hours"],
+  ["PT72H", "3 days"],
+])("the duration %s is shown as %s", async (iso, shown) => {
+  const { duration, secondsOf } = await format();
+
+  expect(duration(secondsOf(iso))).toBe(shown);
+});
+
+test.each([
+  ["Australia/Sydney", "2027-10-02T19:00", "2027-10-02T09:00", "2027-10-02T19:00"],
+  ["America/New_York", "2027-03-14T04:00", "2027-03-14T08:00", "2027-03-14T04:00"],
+  ["Europe/Paris", "2027-03-28T02:30", "2027-03-28T01:30", "2027-03-28T03:30"],
+  ["Europe/Paris", "2027-10-31T02:30", "2027-10-31T00:30", "2027-10-31T02:30"],
+])("a typed time is right near a change of the clocks: %s %s", async (zone, typed, utc, shown) => {
+  openPage({ zone });
+  const { instantOf, minuteOf } = await import("../../main/web/console/typedTime");
+
+  expect(instantOf(typed)).toBe(`${utc}:00.000Z`);
+  expect(minuteOf(instantOf(typed))).toBe(shown);
+});

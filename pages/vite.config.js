@@ -1,0 +1,69 @@
+/** Vite serves `npm run dev` and `npm test`. The pages that are shipped are bundled by `pom.xml`. */
+import { defineConfig } from "vitest/config";
+
+const MALL = process.env.MALL_URL ?? "http://localhost:8080";
+
+/** Vite answers below this path, and the mall answers everything else. */
+const BASE = "/vite/";
+
+const ENTRY_POINT = /<script type="module" src="\/assets\/(\w+)-[^>]*><\/script>/;
+const BUNDLED_FILES = /<link [^>]*href="\/assets\/[^>]*>/g;
+
+/**
+ * Serves the gateway's own documents, which carry the shop's settings and the preloaded answers,
+ * with the sources in place of the bundle. Their Content-Security-Policy is left out, because Vite
+ * adds styles inline.
+ */
+async function serveDocument({ method, url, headers }, response, next) {
+  const { accept = "", cookie = "", "accept-language": languages = "" } = headers;
+  if (method !== "GET" || !accept.includes("text/html") || url.startsWith("/api/")) return next();
+  // This is the address that Vite prints.
+  if (url === BASE) return response.writeHead(302, { Location: "/" }).end();
+
+  const answer = await fetch(MALL + url, {
+    headers: { accept, cookie, "accept-language": languages },
+    redirect: "manual",
+  }).catch((cause) => {
+    throw new Error(`No mall answers at ${MALL}. Run ./mall up, or set MALL_URL.`, { cause });
+  });
+  const html = await answer.text();
+  if (!ENTRY_POINT.test(html)) return next();
+
+  const scripts = ["@vite/client", "src/main/web/$1/index.tsx"]
+    .map((path) => `<script type="module" src="${BASE}${path}"></script>`)
+    .join("");
+  response.writeHead(answer.status, { "Content-Type": "text/html", "Cache-Control": "no-store" });
+  response.end(html.replace(BUNDLED_FILES, "").replace(ENTRY_POINT, scripts));
+}
+
+export default defineConfig({
+  base: BASE,
+  appType: "custom",
+  plugins: [
+    {
+      name: "documents-of-the-gateway",
+      configureServer({ middlewares }) {
+        middlewares.use((request, response, next) =>
+          serveDocument(request, response, next).catch(next),
+        );
+      },
+    },
+    {
+      name: "markdown-as-text",
+      transform: (text, file) =>
+        file.endsWith(".md") ? `export default ${JSON.stringify(text)}` : null,
+    },
+  ],
+  optimizeDeps: { entries: "src/main/web/*/index.tsx" },
+  server: {
+    // The Host header stays as it is: the gateway accepts a login's cookie only if Origin matches it.
+    proxy: { [`^(?!${BASE})`]: { target: MALL, ws: true } },
+  },
+  test: {
+    dir: "src/test/web",
+    environment: "happy-dom",
+    setupFiles: "src/test/web/page.ts",
+    restoreMocks: true,
+    unstubGlobals: true,
+  },
+});
