@@ -12,6 +12,7 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.starter.messaging.PollListener;
@@ -54,6 +55,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Tag("nightly")
 class AddedColumnsIT {
 
+    private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
     private static final SesServer SES = new SesServer();
 
     private final DataSource database;
@@ -98,7 +100,9 @@ class AddedColumnsIT {
         var product = new ProductId(newId());
         var address = customer + "@example.com";
         var now = Instant.now();
-        receive("customer", new CustomerRegistered(customer, 1, address, "Jane", "en", now));
+        receive(
+                "customer",
+                new CustomerRegistered(customer, 1, address, "Jane", "en", now, CONFIRMED));
         receive(
                 "mail",
                 new OrderCanceled(

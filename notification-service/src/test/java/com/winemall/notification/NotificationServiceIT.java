@@ -43,13 +43,14 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.LinkRequest;
+import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.customer.ConsentRenewals;
 import com.winemall.notification.mail.Addressee;
@@ -109,6 +110,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class NotificationServiceIT {
 
+    private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final LinkTokens LINK_TOKENS =
             new LinkTokens(
@@ -443,15 +445,18 @@ class NotificationServiceIT {
     @Test
     void a_link_that_arrives_after_its_account_was_deleted_stores_no_address() {
         var other = new CustomerId(UuidCreator.getTimeOrderedEpoch());
-        var left = new UserEvent.CustomerLeft(customer, 2, Instant.now());
-        USERS.send(left);
-        USERS.send(
-                new UserEvent.EmailConfirmationRequested(
-                        customer, 1, address, null, "en", SEALED, Instant.now()));
-        USERS.sendAfter(
-                left,
-                new UserEvent.PasswordResetRequested(
-                        other, 1, "other." + address, "en", SEALED, Instant.now()));
+        USERS.send(new CustomerLeft(customer, 2, Instant.now()));
+        awaitVersion(2);
+        var late =
+                new EmailConfirmationRequested(
+                        customer, 1, address, null, "en", SEALED, Instant.now());
+        try (var links = TestTopic.open(Topics.USER_LINKS)) {
+            links.send(late);
+            links.sendAfter(
+                    late,
+                    new LinkRequest.PasswordResetRequested(
+                            other, 1, "other." + address, "en", SEALED, Instant.now()));
+        }
 
         await().until(() -> !SES.mailsTo("other." + address).isEmpty());
 
@@ -621,15 +626,7 @@ class NotificationServiceIT {
                         true,
                         new AdvertisingDecision(
                                 true, Instant.parse("2020-03-01T03:00:00Z"), true, "imported")));
-        // An event from the version before leaves the consent as it is.
-        USERS.send(new CustomerChanged(customer, 2, address, "Jane", "en", Instant.now()));
-        await().until(() ->
-                jdbc.sql("select id from customer where id = ? and version = 2")
-                                .param(customer.value())
-                                .query()
-                                .listOfRows()
-                                .size()
-                        == 1);
+        awaitVersion(1);
         renewals.writeDueMails();
         assertThat(mailsOfCustomer()).isEmpty();
 
@@ -687,6 +684,14 @@ class NotificationServiceIT {
                 new Membership(groups, unclaimed, false, decision));
     }
 
+    private void awaitVersion(long version) {
+        await().until(() ->
+                jdbc.sql("select exists (select from customer where id = ? and version = ?)")
+                        .params(customer.value(), version)
+                        .query(Boolean.class)
+                        .single());
+    }
+
     private List<String> mailsOfCustomer() {
         return jdbc.sql("select kind from mail where customer_id = ? order by id")
                 .param(customer.value())
@@ -696,17 +701,16 @@ class NotificationServiceIT {
 
     @Test
     void an_older_version_of_a_customer_is_ignored() {
-        USERS.send(new CustomerChanged(customer, 5, address, "New Name", "en", Instant.now()));
+        USERS.send(
+                new CustomerChanged(
+                        customer, 5, address, "New Name", "en", Instant.now(), CONFIRMED));
         USERS.send(registered("Old Name", "ko"));
         USERS.send(new CustomerBecameVip(customer, 7, order, Instant.now()));
-        USERS.send(new CustomerChanged(customer, 6, address, "Newest Name", "en", Instant.now()));
+        USERS.send(
+                new CustomerChanged(
+                        customer, 6, address, "Newest Name", "en", Instant.now(), CONFIRMED));
 
-        await().until(() ->
-                jdbc.sql("select count(*) from customer where id = :id and version = 6")
-                                .param("id", customer.value())
-                                .query(Long.class)
-                                .single()
-                        == 1);
+        awaitVersion(6);
         OUTCOMES.send(completed(order));
 
         awaitListed(order, "SENT");
@@ -738,9 +742,8 @@ class NotificationServiceIT {
 
         try (var links = TestTopic.open(Topics.USER_LINKS)) {
             links.send("same", request);
+            links.send("same", request);
         }
-        // As an earlier version sends it.
-        USERS.send("same", request);
 
         await().until(() -> !SES.mailsTo(address).isEmpty() && !SES.mailsTo(previous).isEmpty());
         assertThat(SES.mailsTo(address))
@@ -1149,7 +1152,7 @@ class NotificationServiceIT {
     }
 
     private CustomerRegistered registered(String name, String locale) {
-        return new CustomerRegistered(customer, 1, address, name, locale, Instant.now());
+        return new CustomerRegistered(customer, 1, address, name, locale, Instant.now(), CONFIRMED);
     }
 
     private OrderCompleted completed(OrderId id) {

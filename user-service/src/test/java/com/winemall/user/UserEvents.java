@@ -3,14 +3,16 @@ package com.winemall.user;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.LinkRequest;
+import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
+import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
+import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
-import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
-import com.winemall.contracts.user.UserEvent.PasswordResetRequested;
-import com.winemall.contracts.user.UserEvent.StaffInvited;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.LinkTokens;
 import com.winemall.test.TestTokens;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
@@ -34,7 +37,7 @@ public final class UserEvents implements AutoCloseable {
     private static final long MARK = Long.MAX_VALUE;
 
     private final TestTopic<UserEvent> topic = TestTopic.open(Topics.USER_EVENTS);
-    private final TestTopic<UserEvent.LinkRequest> links = TestTopic.open(Topics.USER_LINKS);
+    private final TestTopic<LinkRequest> links = TestTopic.open(Topics.USER_LINKS);
     private final JdbcClient jdbc;
 
     public UserEvents(JdbcClient jdbc) {
@@ -47,7 +50,7 @@ public final class UserEvents implements AutoCloseable {
         var mark =
                 new CustomerBecameVip(
                         customer(id), MARK, new OrderId(UUID.randomUUID()), Instant.EPOCH);
-        return upTo(mark, topic);
+        return upTo(mark, topic, UserEvent::version);
     }
 
     /// The membership in the last event about a member.
@@ -68,13 +71,13 @@ public final class UserEvents implements AutoCloseable {
                             case EmailConfirmationRequested request -> request.token();
                             case PasswordResetRequested request -> request.token();
                             case StaffInvited request -> request.token();
-                            case UserEvent.AccountClaimRequested request -> request.token();
+                            case LinkRequest.AccountClaimRequested request -> request.token();
                         })
                 .map(sealed -> LINK_TOKENS.open(sealed).value())
                 .toList();
     }
 
-    public List<UserEvent.LinkRequest> requests(String id) {
+    public List<LinkRequest> requests(String id) {
         return upTo(
                 new StaffInvited(
                         customer(id),
@@ -83,19 +86,21 @@ public final class UserEvents implements AutoCloseable {
                         "en",
                         UUID.randomUUID().toString(),
                         Instant.EPOCH),
-                links);
+                links,
+                LinkRequest::version);
     }
 
     private static CustomerId customer(String id) {
         return new CustomerId(UUID.fromString(id));
     }
 
-    private <E extends UserEvent> List<E> upTo(E mark, TestTopic<E> of) {
+    private <E extends Message> List<E> upTo(E mark, TestTopic<E> of, ToLongFunction<E> version) {
         await().until(() -> waiting(mark.key()) == 0);
         of.send(mark);
         of.await(mark::equals);
         return of.messages().stream()
-                .filter(event -> event.key().equals(mark.key()) && event.version() != MARK)
+                .filter(event ->
+                        event.key().equals(mark.key()) && version.applyAsLong(event) != MARK)
                 .toList();
     }
 

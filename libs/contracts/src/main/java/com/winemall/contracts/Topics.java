@@ -12,6 +12,7 @@ import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.RequestReplenishment;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import java.util.List;
 
@@ -48,8 +49,7 @@ public final class Topics {
 
     public static final Topic<UserEvent> USER_EVENTS = Topic.of("user.events", UserEvent.class);
 
-    public static final Topic<UserEvent.LinkRequest> USER_LINKS =
-            Topic.of("user.links", UserEvent.LinkRequest.class);
+    public static final Topic<LinkRequest> USER_LINKS = Topic.of("user.links", LinkRequest.class);
 
     public static final List<Topic<?>> ALL =
             List.of(

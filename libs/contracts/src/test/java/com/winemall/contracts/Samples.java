@@ -78,15 +78,15 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.Contact;
+import com.winemall.contracts.user.LinkRequest;
+import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
+import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
+import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.contracts.user.Membership;
-import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
-import com.winemall.contracts.user.UserEvent.PasswordResetRequested;
-import com.winemall.contracts.user.UserEvent.StaffInvited;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -852,13 +852,6 @@ final class Samples {
     }
 
     private void members() {
-        add(
-                Topics.USER_EVENTS,
-                new CustomerRegistered(CUSTOMER, 1, "sommelier@example.com", "김소믈리에", "ko", AT));
-        add(
-                Topics.USER_EVENTS,
-                new CustomerChanged(
-                        CUSTOMER, 2, "sommelier@example.com", "Kim Sommelier", "en", AT));
         var membership =
                 new Membership(
                         List.of(new CustomerGroupId(id(90))),
@@ -867,12 +860,10 @@ final class Samples {
                         new AdvertisingDecision(true, AT, true, "unsubscribeToken"));
         add(
                 Topics.USER_EVENTS,
-                "membership",
                 new CustomerRegistered(
                         CUSTOMER, 1, "sommelier@example.com", "김소믈리에", "ko", AT, membership));
         add(
                 Topics.USER_EVENTS,
-                "membership",
                 new CustomerChanged(
                         CUSTOMER,
                         2,
@@ -891,11 +882,10 @@ final class Samples {
                         4,
                         AT,
                         new Contact("sommelier@example.com", "Kim Sommelier", "en")));
-        links(Topics.USER_EVENTS);
         links(Topics.USER_LINKS);
     }
 
-    private void links(Topic<? super UserEvent.LinkRequest> topic) {
+    private void links(Topic<LinkRequest> topic) {
         add(
                 topic,
                 new EmailConfirmationRequested(
@@ -920,7 +910,7 @@ final class Samples {
                 new StaffInvited(CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
         add(
                 topic,
-                new UserEvent.AccountClaimRequested(
+                new LinkRequest.AccountClaimRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
     }
 

@@ -25,6 +25,7 @@ import com.winemall.contracts.reply.CouponReply;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply;
+import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -214,10 +215,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                     on(
                             Topics.USER_EVENTS,
                             "Events of members.",
-                            sends(
-                                    "user-service",
-                                    "Sends the events. Only earlier versions send requests for links here.",
-                                    UserEvent.class),
+                            sends("user-service", "Sends the events.", UserEvent.class),
                             receives(
                                     "notification-service",
                                     "Stores the address, language, groups and consent for e-mails.",
@@ -235,14 +233,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                     on(
                             Topics.USER_LINKS,
                             "Requests for mails with a secret link.",
-                            sends(
-                                    "user-service",
-                                    "Sends the requests.",
-                                    UserEvent.LinkRequest.class),
+                            sends("user-service", "Sends the requests.", LinkRequest.class),
                             receives(
                                     "notification-service",
                                     "Sends the mails.",
-                                    UserEvent.LinkRequest.class)));
+                                    LinkRequest.class)));
 
     List<Party> parties(Action action) {
         return parties.stream().filter(party -> party.action() == action).toList();

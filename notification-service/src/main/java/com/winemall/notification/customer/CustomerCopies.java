@@ -3,7 +3,6 @@ package com.winemall.notification.customer;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
-import static java.util.Objects.requireNonNull;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
@@ -11,7 +10,6 @@ import com.winemall.contracts.user.AdvertisingDecision;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -39,20 +37,38 @@ class CustomerCopies {
     Changed store(Collection<CustomerCopy> copies) {
         Set<CustomerId> reachable = new HashSet<>();
         Set<CustomerId> left = new HashSet<>();
+        var now = clock.instant();
+        // The date of a renewal stays as long as the consent is the same.
         jdbc.sql(
                         """
-                        insert into customer (id, version, email, name, locale, has_left)
-                        select id, version, email, name, locale, has_left
+                        insert into customer (id, version, email, name, locale, has_left, groups,
+                                              unclaimed, unconfirmed, advertising_consent_at,
+                                              unsubscribe_token, consent_renewal_at)
+                        select id, version, email, name, locale, has_left, groups::uuid[],
+                               unclaimed, unconfirmed, consent_at, token, renewal_at
                         from unnest(:ids::uuid[], :versions::bigint[], :emails::text[],
-                                    :names::text[], :locales::text[], :lefts::boolean[])
-                             as changed (id, version, email, name, locale, has_left)
+                                    :names::text[], :locales::text[], :lefts::boolean[],
+                                    :groups::text[], :unclaimed::boolean[], :unconfirmed::boolean[],
+                                    :consents::timestamptz[], :tokens::text[],
+                                    :renewals::timestamptz[])
+                             as changed (id, version, email, name, locale, has_left, groups,
+                                         unclaimed, unconfirmed, consent_at, token, renewal_at)
                         order by id
                         on conflict (id) do update
                         set version = excluded.version,
                             email = excluded.email,
                             name = excluded.name,
                             locale = excluded.locale,
-                            has_left = excluded.has_left
+                            has_left = excluded.has_left,
+                            groups = excluded.groups,
+                            unclaimed = excluded.unclaimed,
+                            unconfirmed = excluded.unconfirmed,
+                            advertising_consent_at = excluded.advertising_consent_at,
+                            unsubscribe_token = excluded.unsubscribe_token,
+                            consent_renewal_at = case
+                                when customer.advertising_consent_at = excluded.advertising_consent_at
+                                then customer.consent_renewal_at
+                                else excluded.consent_renewal_at end
                         where customer.version < excluded.version
                         returning id, has_left
                         """)
@@ -62,61 +78,29 @@ class CustomerCopies {
                 .param("names", texts(copies, CustomerCopy::name))
                 .param("locales", texts(copies, CustomerCopy::locale))
                 .param("lefts", booleans(copies, CustomerCopy::hasLeft))
-                .query(row -> {
-                    var id = new CustomerId(row.getObject("id", UUID.class));
-                    (row.getBoolean("has_left") ? left : reachable).add(id);
-                });
-        storeMemberships(copies.stream().filter(copy -> copy.membership() != null).toList());
-        return new Changed(reachable, left);
-    }
-
-    /// Completes the rows that have the versions of these copies. The date of a renewal stays as
-    /// long as the consent is the same.
-    private void storeMemberships(List<CustomerCopy> copies) {
-        var now = clock.instant();
-        jdbc.sql(
-                        """
-                        update customer
-                        set groups = copy.groups::uuid[],
-                            unclaimed = copy.unclaimed,
-                            unconfirmed = copy.unconfirmed,
-                            advertising_consent_at = copy.consent_at,
-                            unsubscribe_token = copy.token,
-                            consent_renewal_at = case when advertising_consent_at = copy.consent_at
-                                                      then consent_renewal_at
-                                                      else copy.renewal_at end
-                        from unnest(:ids::uuid[], :versions::bigint[], :groups::text[],
-                                    :unclaimed::boolean[], :consents::timestamptz[],
-                                    :tokens::text[], :renewals::timestamptz[], :unconfirmed::boolean[])
-                             as copy (id, version, groups, unclaimed, consent_at, token, renewal_at,
-                                     unconfirmed)
-                        where customer.id = copy.id and customer.version = copy.version
-                        """)
-                .param("ids", texts(copies, CustomerCopy::id))
-                .param("versions", longs(copies, CustomerCopy::version))
                 .param("groups", texts(copies, CustomerCopies::groupsAsArray))
-                .param(
-                        "unclaimed",
-                        booleans(copies, copy -> requireNonNull(copy.membership()).unclaimed()))
-                .param(
-                        "unconfirmed",
-                        booleans(copies, copy -> requireNonNull(copy.membership()).unconfirmed()))
+                .param("unclaimed", booleans(copies, copy -> copy.membership().unclaimed()))
+                .param("unconfirmed", booleans(copies, copy -> copy.membership().unconfirmed()))
                 .param("consents", ofConsent(copies, AdvertisingDecision::at))
                 .param("tokens", ofConsent(copies, AdvertisingDecision::unsubscribeToken))
                 .param(
                         "renewals",
                         ofConsent(copies, consent -> ConsentRenewals.next(consent.at(), now)))
-                .update();
+                .query(row -> {
+                    var id = new CustomerId(row.getObject("id", UUID.class));
+                    (row.getBoolean("has_left") ? left : reachable).add(id);
+                });
+        return new Changed(reachable, left);
     }
 
     private static String groupsAsArray(CustomerCopy copy) {
-        return requireNonNull(copy.membership()).groups().stream()
+        return copy.membership().groups().stream()
                 .map(CustomerGroupId::toString)
                 .collect(Collectors.joining(",", "{", "}"));
     }
 
     private static @Nullable String[] ofConsent(
-            List<CustomerCopy> copies, Function<AdvertisingDecision, Object> column) {
+            Collection<CustomerCopy> copies, Function<AdvertisingDecision, Object> column) {
         return texts(copies, copy -> Optional.ofNullable(copy.consent()).map(column).orElse(null));
     }
 

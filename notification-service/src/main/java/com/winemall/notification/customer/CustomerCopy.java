@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// What this service keeps of a customer.
 ///
 /// @param email null if the customer has left, as are name and locale
-/// @param membership null if the event does not have it; the stored one then stays
 record CustomerCopy(
         CustomerId id,
         long version,
         @Nullable String email,
         @Nullable String name,
         @Nullable String locale,
-        @Nullable Membership membership) {
+        Membership membership) {
 
     private static final Membership NONE = new Membership(List.of(), false, false, null);
 
@@ -48,17 +47,8 @@ record CustomerCopy(
                     Stream.of(new CustomerCopy(id, version, email, name, locale, membership));
             case UserEvent.CustomerLeft(var id, var version, _, _) ->
                     Stream.of(new CustomerCopy(id, version, null, null, null, NONE));
-            case UserEvent.CustomerBecameVip _, UserEvent.LinkRequest _ -> Stream.empty();
+            case UserEvent.CustomerBecameVip _ -> Stream.empty();
         };
-    }
-
-    /// Returns the newer copy. If that has no membership, it gets this one's, as it would if the
-    /// two were stored one after the other.
-    CustomerCopy followedBy(CustomerCopy newer) {
-        return newer.membership != null
-                ? newer
-                : new CustomerCopy(
-                        id, newer.version, newer.email, newer.name, newer.locale, membership);
     }
 
     boolean hasLeft() {
@@ -67,7 +57,7 @@ record CustomerCopy(
 
     /// Returns the customer's consent to advertising, or null if they do not consent.
     @Nullable AdvertisingDecision consent() {
-        var decision = membership == null ? null : membership.advertising();
+        var decision = membership.advertising();
         return decision != null && decision.agreed() ? decision : null;
     }
 }

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Copies customers, confirms their decisions about advertising, and writes a mail to new VIPs.
@@ -37,7 +36,6 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final Leftovers leftovers;
     private final Mails mails;
     private final MailRetention retention;
-    private final LinkListener links;
 
     CustomerEventListener(
             CustomerCopies customers,
@@ -45,8 +43,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             Reminders reminders,
             Leftovers leftovers,
             Mails mails,
-            MailRetention retention,
-            LinkListener links) {
+            MailRetention retention) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;
@@ -54,7 +51,6 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         this.leftovers = leftovers;
         this.mails = mails;
         this.retention = retention;
-        this.links = links;
     }
 
     @Override
@@ -63,7 +59,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         events.stream()
                 .flatMap(CustomerCopy::of)
                 .sorted(comparingLong(CustomerCopy::version))
-                .forEach(copy -> newest.merge(copy.id(), copy, CustomerCopy::followedBy));
+                .forEach(copy -> newest.put(copy.id(), copy));
         if (!newest.isEmpty()) {
             retention.forgetAddresses(
                     newest.values().stream()
@@ -78,11 +74,6 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             leftovers.erase(changed.left());
         }
         mails.write(events.stream().flatMap(this::mails).toList());
-        // Only an earlier version of user-service sends link requests to this topic.
-        var requests = only(UserEvent.LinkRequest.class, events);
-        if (!requests.isEmpty()) {
-            links.handle(requests);
-        }
     }
 
     private Stream<Mail> mails(UserEvent event) {
@@ -104,15 +95,14 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                     confirmation(it.customerId(), it.membership(), it.at());
             case UserEvent.CustomerChanged it ->
                     confirmation(it.customerId(), it.membership(), it.at());
-            case UserEvent.CustomerLeft _, UserEvent.LinkRequest _ -> Stream.empty();
+            case UserEvent.CustomerLeft _ -> Stream.empty();
         };
     }
 
     /// Every later event about the customer repeats their decision. The cause makes sure that it is
     /// confirmed once, and an old decision is left out because its mail may have been deleted.
-    private Stream<Mail> confirmation(
-            CustomerId id, @Nullable Membership membership, Instant eventAt) {
-        var decision = membership == null ? null : membership.advertising();
+    private Stream<Mail> confirmation(CustomerId id, Membership membership, Instant eventAt) {
+        var decision = membership.advertising();
         if (decision == null
                 || decision.imported()
                 || !retention.keepsMailsOf(decision.at())

@@ -1,7 +1,7 @@
 package com.winemall.notification.customer;
 
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.LinkRequest;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.mail.Addressee;
@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 /// Writes the mails with a link that confirms an address, resets a password, claims an account or
 /// accepts an invitation.
 @Component
-class LinkListener extends MailListener<UserEvent.LinkRequest> {
+class LinkListener extends MailListener<LinkRequest> {
 
     private final Mails mails;
     private final CustomerCopies customers;
@@ -31,8 +31,8 @@ class LinkListener extends MailListener<UserEvent.LinkRequest> {
 
     /// A former customer gets no link, because its mail would store the address again.
     @Override
-    protected void handle(List<UserEvent.LinkRequest> requests) {
-        var former = customers.whoLeft(requests.stream().map(UserEvent::customerId).toList());
+    protected void handle(List<LinkRequest> requests) {
+        var former = customers.whoLeft(requests.stream().map(LinkRequest::customerId).toList());
         mails.write(
                 requests.stream()
                         .filter(it -> !former.contains(it.customerId()))
@@ -40,9 +40,9 @@ class LinkListener extends MailListener<UserEvent.LinkRequest> {
                         .toList());
     }
 
-    private Stream<Mail> mails(UserEvent.LinkRequest request) {
+    private Stream<Mail> mails(LinkRequest request) {
         return switch (request) {
-            case UserEvent.EmailConfirmationRequested it -> {
+            case LinkRequest.EmailConfirmationRequested it -> {
                 var cause = it.customerId() + "/" + it.at();
                 yield Stream.concat(
                         mail(
@@ -55,17 +55,17 @@ class LinkListener extends MailListener<UserEvent.LinkRequest> {
                                 .flatMap(to ->
                                         mail(cause, to, AccountMail.EmailChange.to(it.email()))));
             }
-            case UserEvent.PasswordResetRequested it ->
+            case LinkRequest.PasswordResetRequested it ->
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
                             new AccountMail.PasswordReset(it.token()));
-            case UserEvent.AccountClaimRequested it ->
+            case LinkRequest.AccountClaimRequested it ->
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
                             new AccountMail.AccountClaim(it.token()));
-            case UserEvent.StaffInvited it ->
+            case LinkRequest.StaffInvited it ->
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),

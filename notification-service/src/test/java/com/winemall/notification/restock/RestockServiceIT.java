@@ -31,6 +31,7 @@ import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
@@ -86,6 +87,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Tag("slow")
 class RestockServiceIT {
 
+    private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
     private static final SesServer SES = new SesServer();
     private static final TestTopic<UserEvent> USERS = TestTopic.open(Topics.USER_EVENTS);
     private static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
@@ -821,7 +823,7 @@ class RestockServiceIT {
     private void register(CustomerId customer, String locale) {
         USERS.send(
                 new CustomerRegistered(
-                        customer, 1, address(customer), "Jane", locale, Instant.now()));
+                        customer, 1, address(customer), "Jane", locale, Instant.now(), CONFIRMED));
         await().until(() ->
                 jdbc.sql("select count(*) from customer where id = :id")
                                 .param("id", customer.value())

@@ -1,7 +1,7 @@
 package com.winemall.user.email;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.user.UserEvent.AccountClaimRequested;
+import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.AdvertisingConsents;

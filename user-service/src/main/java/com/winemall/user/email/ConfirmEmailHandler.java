@@ -1,7 +1,7 @@
 package com.winemall.user.email;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
+import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;

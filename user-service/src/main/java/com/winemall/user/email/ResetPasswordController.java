@@ -1,6 +1,6 @@
 package com.winemall.user.email;
 
-import com.winemall.contracts.user.UserEvent.PasswordResetRequested;
+import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemException;

@@ -1,6 +1,7 @@
 package com.winemall.user.member;
 
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.settings.ServiceKeys;
@@ -66,7 +67,7 @@ public class MemberEvents {
     }
 
     /// @param request does not change the member
-    public void publishRequest(UserEvent.LinkRequest request) {
+    public void publishRequest(LinkRequest request) {
         outbox.add(
                 Outgoing.to(Topics.USER_LINKS, request.customerId() + "/" + ids.next(), request));
     }

@@ -1,7 +1,7 @@
 package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.UserEvent.StaffInvited;
+import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;

@@ -5,7 +5,7 @@ import static com.winemall.user.Api.anAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.user.AdvertisingDecision;
-import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.LinkRequest;
 import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
@@ -121,7 +121,7 @@ class CustomerImportIT {
 
         assertThat(events.requests(id()))
                 .singleElement()
-                .isInstanceOf(UserEvent.AccountClaimRequested.class);
+                .isInstanceOf(LinkRequest.AccountClaimRequested.class);
     }
 
     @Test

@@ -1,0 +1,77 @@
+package com.winemall.contracts.user;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.WireName;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A request for a mail with a link. Its token opens the member's account, so it is encrypted as a
+/// JWE, and has a topic that only notification-service may read.
+public sealed interface LinkRequest extends Message {
+
+    CustomerId customerId();
+
+    /// The member's version, which a request does not change.
+    long version();
+
+    @Override
+    default String key() {
+        return customerId().toString();
+    }
+
+    /// A member has to confirm an e-mail address: the one they signed up with, or a new one.
+    ///
+    /// @param email where the link is sent
+    /// @param previousEmail gets a notice that the new address will replace it
+    /// @param token for the link `/confirm?token=`
+    @WireName("EmailConfirmationRequested")
+    record EmailConfirmationRequested(
+            CustomerId customerId,
+            long version,
+            String email,
+            @Nullable String previousEmail,
+            String locale,
+            String token,
+            Instant at)
+            implements LinkRequest {}
+
+    /// A member has forgotten their password.
+    ///
+    /// @param token for the link `/reset?token=`
+    @WireName("PasswordResetRequested")
+    record PasswordResetRequested(
+            CustomerId customerId,
+            long version,
+            String email,
+            String locale,
+            String token,
+            Instant at)
+            implements LinkRequest {}
+
+    /// The owner of an imported account is to claim it.
+    ///
+    /// @param token for the link `/claim?token=`
+    @WireName("AccountClaimRequested")
+    record AccountClaimRequested(
+            CustomerId customerId,
+            long version,
+            String email,
+            String locale,
+            String token,
+            Instant at)
+            implements LinkRequest {}
+
+    /// A member is invited to join the shop's staff.
+    ///
+    /// @param token for the link `/staff-invitation?token=`
+    @WireName("StaffInvited")
+    record StaffInvited(
+            CustomerId customerId,
+            long version,
+            String email,
+            String locale,
+            String token,
+            Instant at)
+            implements LinkRequest {}
+}
