@@ -23,6 +23,7 @@
     <module>testing/support</module>
     <module>libs/tokens</module>
     <module>libs/service-starter</module>
+    <module>libs/audit</module>
     <module>libs/first-come</module>
     <module>libs/spreadsheets</module>
     <!-- A parallel build starts the services in this order, so those with the longest tests come first. -->
@@ -161,6 +162,11 @@
         <version>${embedded-postgres-binaries.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.winemall</groupId>
+        <artifactId>audit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.winemall</groupId>

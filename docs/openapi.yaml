@@ -9028,10 +9028,16 @@ components:
           type: string
         offenders:
           $ref: "#/components/schemas/Offenders"
+        ruleId:
+          type: string
+        title:
+          $ref: "#/components/schemas/LocalizedText"
       required:
       - detail
       - holds
       - name
+      - ruleId
+      - title
     CheckedList:
       type: object
       properties:
@@ -10165,6 +10171,8 @@ components:
         foundAt:
           type: string
           format: date-time
+        holdsOrder:
+          type: boolean
         id:
           type: string
           format: uuid
@@ -10175,6 +10183,8 @@ components:
           format: date-time
         rule:
           type: string
+        ruleId:
+          type: string
         status:
           type: string
           enum:
@@ -10183,13 +10193,31 @@ components:
           - RESOLVED
         subject:
           type: string
+        subjectKind:
+          type: string
+          enum:
+          - ORDER
+          - WINE
+          - SALE
+          - CAMPAIGN
+          - MEMBER
+          - MAIL
+          - ANNOUNCEMENT
+          - REPLENISHMENT
+          - SERVICE
+        title:
+          $ref: "#/components/schemas/LocalizedText"
       required:
       - detail
       - foundAt
+      - holdsOrder
       - id
       - rule
+      - ruleId
       - status
       - subject
+      - subjectKind
+      - title
     Findings:
       type: object
       properties:
@@ -12084,9 +12112,14 @@ components:
         total:
           type: integer
           format: int64
+        violations:
+          type: array
+          items:
+            $ref: "#/components/schemas/Violation"
       required:
       - named
       - total
+      - violations
     Offered:
       type: object
       properties:
@@ -15267,6 +15300,17 @@ components:
           minimum: 0
       required:
       - percent
+    Violation:
+      type: object
+      properties:
+        detail:
+          type: string
+        subject:
+          type: string
+          format: uuid
+      required:
+      - detail
+      - subject
     WantedEntries:
       type: object
       properties:

@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.winemall</groupId>
+      <artifactId>audit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
     </dependency>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>com.winemall</groupId>
+      <artifactId>audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.winemall</groupId>
       <artifactId>first-come</artifactId>
     </dependency>
     <dependency>

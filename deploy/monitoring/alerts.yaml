@@ -24,18 +24,18 @@ groups:
         annotations:
           summary: "No service reports its number of dead letters"
           runbook_url: docs/runbook.md#dead-letters
-  # Each invariant has a time series of its own, labelled with its name. So this one rule covers all
-  # invariants, new ones included, and each can be silenced by name.
+  # Each invariant has a time series of its own, labelled with its id. So this one rule covers all
+  # invariants, new ones included, and each can be silenced by its id.
   - name: audit
     rules:
       - alert: AuditInvariantBroken
         # A broken invariant is checked again after 30 s, so after two minutes it was found twice.
-        expr: min by (name) (winemall_audit_holds) == 0
+        expr: min by (rule) (winemall_audit_holds) == 0
         for: 2m
         labels:
           severity: page
         annotations:
-          summary: "Invariant broken: {{ $labels.name }}"
+          summary: "Invariant broken: {{ $labels.rule }}"
           description: "GET /api/audit lists the violations."
           runbook_url: docs/runbook.md#the-audit-does-not-hold
       - alert: AuditStale

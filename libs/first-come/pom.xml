@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>com.winemall</groupId>
+      <artifactId>audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.winemall</groupId>
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>

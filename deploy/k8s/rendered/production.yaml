@@ -1425,7 +1425,7 @@ data:
           "targets": [
             {
               "refId": "A",
-              "expr": "count(min by (name) (winemall_audit_holds) == 0) or vector(0)",
+              "expr": "count(min by (rule) (winemall_audit_holds) == 0) or vector(0)",
               "legendFormat": "broken",
               "datasource": {
                 "type": "prometheus",
@@ -6935,8 +6935,8 @@ spec:
       annotations:
         description: GET /api/audit lists the violations.
         runbook_url: docs/runbook.md#the-audit-does-not-hold
-        summary: 'Invariant broken: {{ $labels.name }}'
-      expr: min by (name) (winemall_audit_holds) == 0
+        summary: 'Invariant broken: {{ $labels.rule }}'
+      expr: min by (rule) (winemall_audit_holds) == 0
       for: 2m
       labels:
         severity: page

@@ -26,12 +26,12 @@ spec:
     - name: audit
       rules:
         - alert: AuditInvariantBroken
-          expr: min by (name) (winemall_audit_holds) == 0
+          expr: min by (rule) (winemall_audit_holds) == 0
           for: 2m
           labels:
             severity: page
           annotations:
-            summary: "Invariant broken: {{ $labels.name }}"
+            summary: "Invariant broken: {{ $labels.rule }}"
             description: "GET /api/audit lists the violations."
             runbook_url: docs/runbook.md#the-audit-does-not-hold
         - alert: AuditStale

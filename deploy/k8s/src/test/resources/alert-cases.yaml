@@ -31,14 +31,14 @@ tests:
   - name: "AuditInvariantBroken: a rule that is broken for one run does not page, and one that stays broken does"
     interval: 1m
     input_series:
-      - {series: 'winemall_audit_holds{name="stock adds up"}', values: 1 0 1 0x5}
+      - {series: 'winemall_audit_holds{rule="HELD_MATCHES_HOLDS"}', values: 1 0 1 0x5}
     alert_rule_test:
       - {alertname: AuditInvariantBroken, eval_time: 2m}
       - alertname: AuditInvariantBroken
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {severity: page, name: stock adds up}
-            exp_annotations: {summary: "Invariant broken: stock adds up"}
+          - exp_labels: {severity: page, rule: HELD_MATCHES_HOLDS}
+            exp_annotations: {summary: "Invariant broken: HELD_MATCHES_HOLDS"}
 
   - name: "AuditStale: three audits are missed"
     interval: 1m

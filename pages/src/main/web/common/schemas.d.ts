@@ -1022,6 +1022,8 @@ export interface components {
             holds: boolean;
             name: string;
             offenders?: components["schemas"]["Offenders"];
+            ruleId: string;
+            title: components["schemas"]["LocalizedText"];
         };
         CheckedList: {
             rows: components["schemas"]["CheckedRow"][];
@@ -1372,12 +1374,16 @@ export interface components {
             acknowledgement?: components["schemas"]["Acknowledgement"];
             detail: string;
             foundAt: string;
+            holdsOrder: boolean;
             id: string;
             repair?: components["schemas"]["RepairRun"];
             resolvedAt?: string;
             rule: string;
+            ruleId: string;
             status: "OPEN" | "ACKNOWLEDGED" | "RESOLVED";
             subject: string;
+            subjectKind: "ORDER" | "WINE" | "SALE" | "CAMPAIGN" | "MEMBER" | "MAIL" | "ANNOUNCEMENT" | "REPLENISHMENT" | "SERVICE";
+            title: components["schemas"]["LocalizedText"];
         };
         Findings: {
             checks: components["schemas"]["Check"][];
@@ -1906,6 +1912,7 @@ export interface components {
         Offenders: {
             named: string[];
             total: number;
+            violations: components["schemas"]["Violation"][];
         };
         Offered: {
             delivery: boolean;
@@ -2856,6 +2863,10 @@ export interface components {
         };
         VatForm: {
             percent: number;
+        };
+        Violation: {
+            detail: string;
+            subject: string;
         };
         WantedEntries: {
             ids: string[];

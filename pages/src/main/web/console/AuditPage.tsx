@@ -2,11 +2,11 @@ import { useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { Failure } from "../common/Failure";
 import { seconds, money } from "../common/format";
+import { language } from "../common/language";
 import { get } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
 import type { Check, PaymentDifference } from "./api";
-import { AuditRule } from "./AuditRule";
 import { Board, Table } from "./Board";
 import { FindingList } from "./FindingList";
 import { OrderLink } from "./order/OrdersPage";
@@ -72,16 +72,14 @@ export function AuditPage() {
         {broken > 0 && <Runbook section="the-audit-does-not-hold" />}
         <Table label={text.alwaysHolds}>
           <tbody>
-            {checks.map(({ name, holds, detail }) => (
-              <tr key={name}>
+            {checks.map(({ ruleId, title, holds, detail }) => (
+              <tr key={ruleId}>
                 <td>
                   <span class={holds ? "badge success" : "badge danger"}>
                     {holds ? text.holds : text.isBroken}
                   </span>
                 </td>
-                <td>
-                  <AuditRule name={name} />
-                </td>
+                <td>{title[language]}</td>
                 <td class={holds ? "soft" : ""} lang="en">
                   {detail}
                 </td>

@@ -8,7 +8,6 @@ import { language } from "../common/language";
 import { call, get } from "../common/session";
 import { useAction } from "../common/useAction";
 import type { Finding, OfferedRepairs } from "./api";
-import { AuditRule } from "./AuditRule";
 import { Reason } from "./Board";
 import { Rows, useSearch, type Column } from "./Rows";
 import { Since } from "./Since";
@@ -22,12 +21,10 @@ const nameOf = (operator: string) => operator.replace(/ \([\da-f-]{36}\)$/, "");
 const columns: Column<Finding>[] = [
   {
     title: text.finding,
-    cell: ({ rule, detail, acknowledgement, repair }) => (
+    cell: ({ title, detail, acknowledgement, repair }) => (
       <>
         <strong lang="en">{detail}</strong>
-        <p class="soft">
-          <AuditRule name={rule} />
-        </p>
+        <p class="soft">{title[language]}</p>
         {acknowledgement && (
           <p>
             {text.acknowledgedBy(

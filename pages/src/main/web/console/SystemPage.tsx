@@ -2,9 +2,9 @@ import type { PageOf } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { number, seconds, time } from "../common/format";
 import { Page } from "../common/Page";
+import { language } from "../common/language";
 import { useLoaded } from "../common/useLoaded";
 import type { Outcome, Summary } from "./api";
-import { AuditRule } from "./AuditRule";
 import { Chart } from "./Chart";
 import { useDatabaseFaults } from "./Databases";
 import { letterColumns } from "./DeadLettersPage";
@@ -117,10 +117,8 @@ export function SystemPage() {
             {audit.data?.checks
               .toSorted((a, b) => Number(a.holds) - Number(b.holds))
               .slice(0, 3)
-              .map(({ name, holds }) => (
-                <li class={holds ? "done" : ""}>
-                  <AuditRule name={name} />
-                </li>
+              .map(({ title, holds }) => (
+                <li class={holds ? "done" : ""}>{title[language]}</li>
               ))}
           </ul>
           {audit.data?.ranAt && <p class="soft">{text.checkedAt(seconds(audit.data.ranAt))}</p>}

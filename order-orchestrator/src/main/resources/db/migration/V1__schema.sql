@@ -78,9 +78,6 @@ create table archived_saga (
     constraint archived_saga_pk primary key (order_id)
 );
 
-insert into version_guard (migration, description, query)
-values ('95', 'archived sagas', 'select from archived_saga');
-
 -- Replies whose sagas were not visible when they arrived. They wait here, so that the poll goes on.
 create table early_reply (
     order_id    uuid        not null,
@@ -124,7 +121,7 @@ insert into shop_audit (due_at) values (clock_timestamp() + interval '1 minute')
 -- The result of each rule in the last audit.
 create table shop_audit_check (
     position integer not null,
-    name     text    not null,
+    rule     text    not null,
     holds    boolean not null,
     detail   text    not null,
 
@@ -135,8 +132,8 @@ create table shop_audit_check (
 -- The row is kept afterwards, because it records what operators have decided.
 create table audit_finding (
     id              uuid        not null,
-    rule            text        not null,
-    subject         text        not null, -- the id of the order, wine or sale that it is about
+    rule            text        not null, -- the name of an AuditRule
+    subject         uuid        not null, -- the rule says whether this is an order, a wine or a sale
     detail          text        not null,
     found_at        timestamptz not null,
     acknowledged_at timestamptz,

@@ -1,7 +1,7 @@
 import type { Finding } from "../api";
 import { t } from "./translate";
 
-/** The audit. The Korean sentences of its rules are in auditRules.json. */
+/** The audit. The sentences of its rules come from the server. */
 export const audit = {
   alwaysHolds: t("Consistency checks", "항상 맞아야 하는 것"),
   holding: (holding: number, all: number) => t(`${holding} of ${all}`, `${all}개 중 ${holding}개`),

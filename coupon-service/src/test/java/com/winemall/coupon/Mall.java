@@ -120,7 +120,7 @@ public class Mall {
         return StreamSupport.stream(admin().get("/audit/checks").body().spliterator(), false)
                 .filter(check -> !check.path("holds").asBoolean())
                 .map(check ->
-                        check.path("name").asString() + ": " + check.path("detail").asString())
+                        check.path("ruleId").asString() + ": " + check.path("detail").asString())
                 .toList();
     }
 

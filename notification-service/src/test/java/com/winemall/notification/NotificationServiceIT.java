@@ -1025,10 +1025,8 @@ class NotificationServiceIT {
 
         var checks = get("/audit/checks");
 
-        assertThat(checks.findValuesAsString("name"))
-                .contains(
-                        "each cause sends each person at most one mail",
-                        "every scheduled announcement begins at its time (grace 300 s)");
+        assertThat(checks.findValuesAsString("ruleId"))
+                .contains("MAIL_IS_SENT_ONCE", "ANNOUNCEMENT_BEGINS");
         assertThat(failingChecks()).isEmpty();
     }
 

@@ -1,8 +1,9 @@
 package com.winemall.coupon.audit;
 
-import com.winemall.starter.audit.AuditChanges;
-import com.winemall.starter.audit.AuditFacts;
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditChanges;
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -33,9 +34,10 @@ class CouponAudit {
     @Bean
     Invariant oneLiveOrderPerCoupon() {
         return new Invariant(
-                "a coupon is used by at most one live order",
+                AuditRule.COUPON_HAS_ONE_ORDER,
                 """
-                select coupon_code || ' is used by ' || count(*) || ' orders: '
+                select min(order_id::text)::uuid,
+                       coupon_code || ' is used by ' || count(*) || ' orders: '
                        || string_agg(order_id::text, ', ' order by order_id)
                 from redemption
                 where state = 'REDEEMED'
@@ -50,9 +52,10 @@ class CouponAudit {
     @Bean
     Invariant ordersUseAssignedCoupons() {
         return new Invariant(
-                "a live order uses an assigned coupon",
+                AuditRule.USED_COUPON_IS_ASSIGNED,
                 """
-                select redemption.order_id || ' uses ' || redemption.coupon_code
+                select redemption.order_id,
+                       redemption.order_id || ' uses ' || redemption.coupon_code
                 from redemption
                 left join coupon on coupon.code = redemption.coupon_code
                 where redemption.state = 'REDEEMED' and coupon.state is distinct from 'ASSIGNED'
@@ -63,9 +66,10 @@ class CouponAudit {
     @Bean
     Invariant noMoreThanIssued() {
         return new Invariant(
-                "a campaign never gives more coupons than it issued",
+                AuditRule.COUPONS_WITHIN_ISSUED,
                 """
-                select campaign.id || ' gave ' || given.coupons || ' of ' || campaign.issued
+                select campaign.id,
+                       campaign.id || ' gave ' || given.coupons || ' of ' || campaign.issued
                 from campaign
                 join (select campaign_id, count(*) as coupons
                       from coupon
@@ -78,9 +82,9 @@ class CouponAudit {
     @Bean
     Invariant onePerPerson() {
         return new Invariant(
-                "no customer has two coupons of one campaign",
+                AuditRule.ONE_COUPON_PER_CUSTOMER,
                 """
-                select customer_id || ' has ' || count(*) || ' of ' || campaign_id
+                select campaign_id, customer_id || ' has ' || count(*) || ' of ' || campaign_id
                 from coupon
                 where state = 'ASSIGNED'
                   and (:all or campaign_id = any(:ids::uuid[]))
@@ -92,9 +96,10 @@ class CouponAudit {
     @Bean
     Invariant poolsHaveWhatWasIssued() {
         return new Invariant(
-                "a campaign's pool has as many coupons as were issued",
+                AuditRule.CAMPAIGN_MATCHES_POOL,
                 """
-                select campaign.id || ' issued ' || campaign.issued || ', its pool has '
+                select campaign.id,
+                       campaign.id || ' issued ' || campaign.issued || ', its pool has '
                        || coalesce(pool.quantity, 0)
                 from campaign
                 left join pool on pool.pool_id = campaign.id
@@ -105,9 +110,9 @@ class CouponAudit {
     @Bean
     Invariant couponsAreCounted() {
         return new Invariant(
-                "the coupons a campaign counts are there",
+                AuditRule.COUPONS_ARE_COUNTED,
                 """
-                select campaign.id || ' counts ' || pool.taken || ', has '
+                select campaign.id, campaign.id || ' counts ' || pool.taken || ', has '
                        || coalesce(given.coupons, 0)
                 from campaign
                 join pool on pool.pool_id = campaign.id
@@ -125,16 +130,16 @@ class CouponAudit {
     @Bean
     Invariant noCampaignDrifts() {
         return new Invariant(
-                "no campaign is paused because Redis and PostgreSQL differ",
-                "select pool_id || ' is paused' from pool where state = 'PAUSED' and pause_reason = 'DRIFT'");
+                AuditRule.CAMPAIGN_MATCHES_REDIS,
+                "select pool_id, pool_id || ' is paused' from pool where state = 'PAUSED' and pause_reason = 'DRIFT'");
     }
 
     @Bean
     Invariant placesHaveTheirCoupons() {
         return new Invariant(
-                "every admitted customer has one coupon",
+                AuditRule.CLAIM_HAS_COUPON,
                 """
-                select customer_id || ' and ' || campaign_id || ': ' || claim_id
+                select campaign_id, customer_id || ' and ' || campaign_id || ': ' || claim_id
                 from (select claim_id, campaign_id, customer_id
                       from coupon
                       where state = 'ASSIGNED'

@@ -1,24 +1,17 @@
 package com.winemall.coupon.audit;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.audit.order.CouponRepairApi;
+import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.code.Code;
-import com.winemall.starter.audit.OrderTrace;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// This service's part in the repair of an order, which order-orchestrator leads (ADR 69). The
-/// gateway has no route to it.
 @RestController
-class CouponRepairController {
+class CouponRepairController implements CouponRepairApi {
 
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
@@ -28,8 +21,8 @@ class CouponRepairController {
         this.transaction = transaction;
     }
 
-    @GetMapping("/repairs/redemptions/{id}")
-    OrderTrace trace(@PathVariable UUID id) {
+    @Override
+    public OrderTrace trace(UUID id) {
         return jdbc.sql(
                         """
                         select coupon.customer_id, redemption.coupon_code
@@ -46,16 +39,8 @@ class CouponRepairController {
                 .orElse(OrderTrace.NONE);
     }
 
-    /// Stores a redemption that was lost. The coupon need not be valid any more.
-    ///
-    /// @param preview whether to store nothing
-    /// @return false if the order has a redemption, or the coupon is unknown or used by another
-    ///   order
-    @PostMapping("/repairs/redemptions/{id}")
-    boolean redeem(
-            @PathVariable UUID id,
-            @RequestBody LostRedemption body,
-            @RequestParam boolean preview) {
+    @Override
+    public boolean redeem(UUID id, LostRedemption body, boolean preview) {
         return transaction.execute(_ -> redeemLocked(id, body, preview));
     }
 
@@ -92,7 +77,4 @@ class CouponRepairController {
         }
         return isAssigned && !isTaken;
     }
-
-    /// @param discount in minor units
-    record LostRedemption(CouponCode couponCode, long discount) {}
 }

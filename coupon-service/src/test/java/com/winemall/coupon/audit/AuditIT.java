@@ -45,12 +45,8 @@ class AuditIT {
         miscount(campaign.value(), -1, -3);
         assertThat(broken)
                 .containsExactly(
-                        "a campaign's pool has as many coupons as were issued: "
-                                + campaign.value()
-                                + " issued 5, its pool has 2",
-                        "the coupons a campaign counts are there: "
-                                + campaign.value()
-                                + " counts 2, has 1");
+                        "CAMPAIGN_MATCHES_POOL: " + campaign.value() + " issued 5, its pool has 2",
+                        "COUPONS_ARE_COUNTED: " + campaign.value() + " counts 2, has 1");
         assertThat(mall.broken()).isEmpty();
     }
 
@@ -73,6 +69,7 @@ class AuditIT {
 
         jdbc.sql("delete from redemption where order_id = :order").param("order", order).update();
         assertThat(changed.toString()).contains(order + " uses UNKNOWN");
+        assertThat(changed.findValuesAsString("subject")).containsExactly(order.toString());
         assertThat(unchanged.toString()).doesNotContain("false");
         assertThat(suspect).isEqualTo(changed);
         assertThat(facts.findValuesAsString("orderId")).containsExactly(order.toString());

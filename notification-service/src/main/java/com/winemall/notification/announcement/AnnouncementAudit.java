@@ -1,6 +1,7 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -12,11 +13,11 @@ class AnnouncementAudit {
     @Bean
     Invariant announcementsBegin() {
         return new Invariant(
-                "every scheduled announcement begins at its time (grace 300 s)",
+                AuditRule.ANNOUNCEMENT_BEGINS,
                 """
-                select id || ' since ' || send_at
+                select id, id || ' since ' || send_at
                 from announcement
-                where status = 'SCHEDULED' and send_at < now() - interval '5 minutes'
+                where status = 'SCHEDULED' and send_at < now() - :grace::interval
                 """);
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.notification.customer;
 
-import com.winemall.starter.audit.AuditFacts;
+import com.winemall.audit.AuditFacts;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

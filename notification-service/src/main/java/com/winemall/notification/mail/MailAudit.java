@@ -1,7 +1,8 @@
 package com.winemall.notification.mail;
 
-import com.winemall.starter.audit.AuditFacts;
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -12,9 +13,9 @@ class MailAudit {
     @Bean
     Invariant oneMailForEachCause() {
         return new Invariant(
-                "each cause sends each person at most one mail",
+                AuditRule.MAIL_IS_SENT_ONCE,
                 """
-                select m.id || ' was sent ' || m.sent_count || ' times'
+                select m.id, m.id || ' was sent ' || m.sent_count || ' times'
                 from mail m
                 where m.sent_count > 1
                   and m.sent_count > 1 + (select count(*)
@@ -26,32 +27,32 @@ class MailAudit {
     @Bean
     Invariant leasesEnd() {
         return new Invariant(
-                "no mail is SENDING after its lease ended (grace 10 s)",
+                AuditRule.MAIL_LEASE_ENDS,
                 """
-                select id || ' since ' || due_at
+                select id, id || ' since ' || due_at
                 from mail
-                where status = 'SENDING' and due_at < now() - interval '10 seconds'
+                where status = 'SENDING' and due_at < now() - :grace::interval
                 """);
     }
 
     @Bean
     Invariant knownAddressesAreUsed() {
         return new Invariant(
-                "no mail waits for an address that is known (grace 10 s)",
+                AuditRule.KNOWN_ADDRESS_IS_USED,
                 """
-                select m.id || ' since ' || m.due_at
+                select m.id, m.id || ' since ' || m.due_at
                 from mail m
                 join customer c on c.id = m.customer_id
-                where m.status = 'WAITING_FOR_ADDRESS' and m.due_at < now() - interval '10 seconds'
+                where m.status = 'WAITING_FOR_ADDRESS' and m.due_at < now() - :grace::interval
                 """);
     }
 
     @Bean
     Invariant failuresHaveReasons() {
         return new Invariant(
-                "every mail that is FAILED, SUPPRESSED or IN_DOUBT has a reason",
+                AuditRule.FAILED_MAIL_HAS_REASON,
                 """
-                select id::text
+                select id, id::text
                 from mail
                 where status in ('FAILED', 'IN_DOUBT', 'SUPPRESSED') and last_error is null
                 """);
@@ -60,8 +61,8 @@ class MailAudit {
     @Bean
     Invariant deletedAccountsHaveNoAddress() {
         return new Invariant(
-                "no address of a deleted account is kept",
-                "select id::text from customer where has_left and email is not null");
+                AuditRule.DELETED_ACCOUNT_HAS_NO_ADDRESS,
+                "select id, id::text from customer where has_left and email is not null");
     }
 
     /// The kinds of mail written about each order. Whether a mail was also sent is one of this

@@ -1,18 +1,15 @@
 package com.winemall.notification.mail;
 
+import com.winemall.audit.order.MailTraceApi;
+import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.audit.OrderTrace;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells the repair of a lost order which customer has got mails about it (ADR 69). The gateway has
-/// no route to it.
 @RestController
-class MailTraceController {
+class MailTraceController implements MailTraceApi {
 
     private final JdbcClient jdbc;
 
@@ -20,8 +17,8 @@ class MailTraceController {
         this.jdbc = jdbc;
     }
 
-    @GetMapping("/repairs/mails/{id}")
-    OrderTrace trace(@PathVariable UUID id) {
+    @Override
+    public OrderTrace trace(UUID id) {
         return jdbc.sql(
                         """
                         select customer_id from mail

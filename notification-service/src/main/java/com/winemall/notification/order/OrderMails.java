@@ -1,5 +1,6 @@
 package com.winemall.notification.order;
 
+import com.winemall.audit.order.RestatedEvent;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
@@ -13,7 +14,6 @@ import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.content.OrderMail.OrderAccepted;
 import com.winemall.notification.content.StaffMail;
-import com.winemall.starter.audit.RestatedEvent;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;

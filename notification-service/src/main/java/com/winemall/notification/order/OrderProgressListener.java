@@ -1,5 +1,6 @@
 package com.winemall.notification.order;
 
+import com.winemall.audit.order.RestatedEvent;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.mail.Addressee;
@@ -9,7 +10,6 @@ import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.audit.RestatedEvent;
 import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,13 +1,14 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.starter.audit.Check;
-import com.winemall.starter.audit.Comparison;
-import com.winemall.starter.audit.NamedSubject;
+import com.winemall.audit.Check;
+import com.winemall.audit.Comparison;
+import com.winemall.audit.order.DoubtsApi;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
@@ -15,30 +16,29 @@ import org.springframework.web.client.RestClientException;
 @Component
 class AuditConclusion {
 
-    private static final String ORDERS = "order-service";
     private static final Logger log = LoggerFactory.getLogger(AuditConclusion.class);
 
     private final List<Comparison> ownChecks;
     private final AuditFindings findings;
     private final AuditResults results;
     private final AuditProgress progress;
-    private final Services services;
+    private final ServiceClients clients;
 
     AuditConclusion(
             List<Comparison> ownChecks,
             AuditFindings findings,
             AuditResults results,
             AuditProgress progress,
-            Services services) {
+            ServiceClients clients) {
         this.ownChecks = ownChecks;
         this.findings = findings;
         this.results = results;
         this.progress = progress;
-        this.services = services;
+        this.clients = clients;
     }
 
     /// Adds this service's own checks, stores the findings and the result, and has order-service
-    /// hold the orders that open findings name.
+    /// hold the orders that are in doubt.
     ///
     /// @return the checks without the violations that operators have acknowledged
     List<Check> draw(Scope scope, List<Check> ofOthers, String authorization) {
@@ -47,34 +47,18 @@ class AuditConclusion {
         List<Check> judged = new ArrayList<>(findings.record(scope, checks));
         progress.advance(scope, checks);
         try {
-            services.send(
-                    HttpMethod.PUT,
-                    ORDERS,
-                    "/audit/findings",
-                    authorization,
-                    subjects(),
-                    Void.class);
+            clients.withToken(DoubtsApi.class, ShopService.ORDERS, authorization)
+                    .replace(findings.doubts());
         } catch (RestClientException e) {
             log.atWarn()
                     .setCause(e)
                     .log("findings not sent to order-service; the next audit sends them");
-            var unanswered = new Check(ORDERS + " answers", false, ShopAudit.reason(e));
-            if (judged.stream().noneMatch(it -> it.name().equals(unanswered.name()))) {
+            var unanswered = ShopAudit.unanswered(ShopService.ORDERS, e);
+            if (judged.stream().noneMatch(it -> it.ruleId() == unanswered.ruleId())) {
                 judged.add(unanswered);
             }
         }
         results.save(judged);
         return judged;
-    }
-
-    private List<NamedSubject> subjects() {
-        return findings.unresolved().stream()
-                .flatMap(it ->
-                        Check.firstIdIn(it.subject())
-                                .map(id ->
-                                        new NamedSubject(
-                                                id, it.rule(), it.acknowledgement() != null))
-                                .stream())
-                .toList();
     }
 }

@@ -5,9 +5,15 @@ import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
+import com.winemall.audit.order.Doubts;
+import com.winemall.contracts.OrderId;
 import com.winemall.starter.FreshIds;
-import com.winemall.starter.audit.Check;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
@@ -24,12 +32,19 @@ import org.springframework.transaction.annotation.Transactional;
 @Repository
 class AuditFindings {
 
+    /// Leaves out the rows of rules that this version does not have. No audit could resolve them.
+    static final String OF_KNOWN_RULES =
+            Stream.of(AuditRule.values())
+                    .map(AuditRule::name)
+                    .collect(joining("', '", "where rule in ('", "') "));
+
     private static final String SELECT =
             """
             select id, rule, subject, detail, found_at, acknowledged_at, acknowledged_by, reason,
                    repaired_at, repaired_by, repair, resolved_at
             from audit_finding
-            """;
+            """
+                    + OF_KNOWN_RULES;
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
@@ -53,7 +68,7 @@ class AuditFindings {
     }
 
     private Check record(Scope scope, Check check, List<Finding> before) {
-        var known = before.stream().filter(it -> it.rule().equals(check.name())).toList();
+        var known = before.stream().filter(it -> it.ruleId() == check.ruleId()).toList();
         var offenders = check.offenders();
         if (offenders == null) {
             if (check.holds()) {
@@ -62,9 +77,13 @@ class AuditFindings {
             return check;
         }
         var details =
-                offenders.named().stream().collect(groupingBy(Check::subjectOf, joining("; ")));
-        store(check.name(), details);
-        long unnamed = offenders.total() - offenders.named().size();
+                offenders.violations().stream()
+                        .collect(
+                                groupingBy(
+                                        Violation::subject,
+                                        mapping(Violation::detail, joining("; "))));
+        store(check.ruleId(), details);
+        long unnamed = offenders.total() - offenders.violations().size();
         if (unnamed == 0) {
             resolveExcept(known, details.keySet(), scope);
         }
@@ -74,30 +93,30 @@ class AuditFindings {
                         .map(Finding::subject)
                         .toList();
         var open =
-                offenders.named().stream()
-                        .filter(it -> !acknowledged.contains(Check.subjectOf(it)))
+                offenders.violations().stream()
+                        .filter(it -> !acknowledged.contains(it.subject()))
                         .toList();
-        return Check.of(check.name(), open, open.size() + unnamed);
+        return Check.of(check.ruleId(), open, open.size() + unnamed);
     }
 
-    private void store(String rule, Map<String, String> details) {
+    private void store(AuditRule rule, Map<UUID, String> details) {
         jdbc.sql(
                         """
                         insert into audit_finding (id, rule, subject, detail, found_at)
                         select id, :rule, subject, detail, clock_timestamp()
-                        from unnest(:ids::uuid[], :subjects::text[], :details::text[])
+                        from unnest(:ids::uuid[], :subjects::uuid[], :details::text[])
                             as found (id, subject, detail)
                         on conflict (rule, subject) where resolved_at is null
                             do update set detail = excluded.detail
                         """)
-                .param("rule", rule)
+                .param("rule", rule.name())
                 .param("ids", texts(details.entrySet(), _ -> ids.next()))
                 .param("subjects", texts(details.entrySet(), Map.Entry::getKey))
                 .param("details", texts(details.entrySet(), Map.Entry::getValue))
                 .update();
     }
 
-    private void resolveExcept(List<Finding> known, Set<String> subjects, Scope scope) {
+    private void resolveExcept(List<Finding> known, Set<UUID> subjects, Scope scope) {
         var resolved =
                 known.stream()
                         .filter(it -> !subjects.contains(it.subject()) && scope.covers(it))
@@ -112,11 +131,29 @@ class AuditFindings {
 
     /// Returns the findings that are open or acknowledged.
     List<Finding> unresolved() {
-        return jdbc.sql(SELECT + "where resolved_at is null").query(AuditFindings::read).list();
+        return jdbc.sql(SELECT + "and resolved_at is null").query(AuditFindings::read).list();
+    }
+
+    Doubts doubts() {
+        var unresolved = unresolved();
+        return new Doubts(
+                orders(unresolved, Finding::holdsOrder),
+                orders(
+                        unresolved,
+                        it ->
+                                it.ruleId() == AuditRule.PAYMENT_MATCHES_PROVIDER
+                                        && it.status() == Finding.Status.ACKNOWLEDGED));
+    }
+
+    private static Set<OrderId> orders(List<Finding> findings, Predicate<Finding> which) {
+        return findings.stream()
+                .filter(which)
+                .map(it -> new OrderId(it.subject()))
+                .collect(toSet());
     }
 
     Optional<Finding> find(UUID id) {
-        return jdbc.sql(SELECT + "where id = :id")
+        return jdbc.sql(SELECT + "and id = :id")
                 .param("id", id)
                 .query(AuditFindings::read)
                 .optional();
@@ -124,7 +161,7 @@ class AuditFindings {
 
     /// Lists the newest findings first.
     List<Finding> list(Finding.Status status, long offset, int size) {
-        return jdbc.sql(SELECT + where(status) + " order by id desc offset :offset limit :size")
+        return jdbc.sql(SELECT + andHas(status) + " order by id desc offset :offset limit :size")
                 .param("offset", offset)
                 .param("size", size)
                 .query(AuditFindings::read)
@@ -132,16 +169,16 @@ class AuditFindings {
     }
 
     long count(Finding.Status status) {
-        return jdbc.sql("select count(*) from audit_finding " + where(status))
+        return jdbc.sql("select count(*) from audit_finding " + OF_KNOWN_RULES + andHas(status))
                 .query(Long.class)
                 .single();
     }
 
-    private static String where(Finding.Status status) {
+    private static String andHas(Finding.Status status) {
         return switch (status) {
-            case OPEN -> "where resolved_at is null and acknowledged_at is null";
-            case ACKNOWLEDGED -> "where resolved_at is null and acknowledged_at is not null";
-            case RESOLVED -> "where resolved_at is not null";
+            case OPEN -> "and resolved_at is null and acknowledged_at is null";
+            case ACKNOWLEDGED -> "and resolved_at is null and acknowledged_at is not null";
+            case RESOLVED -> "and resolved_at is not null";
         };
     }
 
@@ -179,8 +216,8 @@ class AuditFindings {
         var repair = row.getString("repair");
         return new Finding(
                 row.getObject("id", UUID.class),
-                row.getString("rule"),
-                row.getString("subject"),
+                AuditRule.valueOf(row.getString("rule")),
+                row.getObject("subject", UUID.class),
                 row.getString("detail"),
                 instant(row, "found_at"),
                 reason == null

@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.orchestrator.audit.AuditResults.Findings;
-import com.winemall.starter.audit.Check;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -10,9 +9,7 @@ import io.micrometer.core.instrument.TimeGauge;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -40,15 +37,12 @@ class AuditMetrics {
 
     void show(Findings findings) {
         ranAt = findings.ranAt();
-        Map<String, Boolean> byName =
-                findings.checks().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        Check::name, Check::holds, (one, other) -> one && other));
         holds.register(
-                byName.entrySet().stream()
+                findings.checks().stream()
                         .<Row<?>>map(check ->
-                                Row.of(Tags.of("name", check.getKey()), check.getValue() ? 1 : 0))
+                                Row.of(
+                                        Tags.of("rule", check.ruleId().name()),
+                                        check.holds() ? 1 : 0))
                         .toList(),
                 true);
     }

@@ -2,7 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import static java.util.stream.Collectors.toSet;
 
-import com.winemall.starter.audit.Check;
+import com.winemall.audit.Check;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -45,7 +45,7 @@ class AuditProgress {
         var suspects =
                 unresolved.stream()
                         .filter(finding -> finding.acknowledgement() == null)
-                        .flatMap(finding -> Check.idsIn(finding.detail()))
+                        .map(Finding::subject)
                         .collect(toSet());
         return checkedUntil.isEmpty() || suspects.size() > Selection.IDS_MAX
                 ? everything()
@@ -73,6 +73,6 @@ class AuditProgress {
 
     private static boolean leavesViolationsOut(Check check) {
         var offenders = check.offenders();
-        return offenders != null && offenders.total() > offenders.named().size();
+        return offenders != null && offenders.total() > offenders.violations().size();
     }
 }

@@ -3,7 +3,8 @@ package com.winemall.orchestrator.audit;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.starter.audit.Check;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -70,9 +71,13 @@ class AuditResults {
 
     @Transactional
     void save(List<Check> checks) {
-        var broken = checks.stream().filter(check -> !check.holds()).map(Check::name).toList();
+        var broken =
+                checks.stream()
+                        .filter(check -> !check.holds())
+                        .map(check -> check.ruleId().name())
+                        .toList();
         var brokenBefore =
-                jdbc.sql("select name from shop_audit_check where not holds")
+                jdbc.sql("select rule from shop_audit_check where not holds")
                         .query(String.class)
                         .set();
         jdbc.sql(
@@ -91,12 +96,12 @@ class AuditResults {
         jdbc.sql("delete from shop_audit_check").update();
         jdbc.sql(
                         """
-                        insert into shop_audit_check (position, name, holds, detail)
-                        select position, name, holds, detail
-                        from unnest(:names::text[], :holds::boolean[], :details::text[])
-                             with ordinality as found (name, holds, detail, position)
+                        insert into shop_audit_check (position, rule, holds, detail)
+                        select position, rule, holds, detail
+                        from unnest(:rules::text[], :holds::boolean[], :details::text[])
+                             with ordinality as found (rule, holds, detail, position)
                         """)
-                .param("names", texts(checks, Check::name))
+                .param("rules", texts(checks, check -> check.ruleId().name()))
                 .param("holds", booleans(checks, Check::holds))
                 .param("details", texts(checks, Check::detail))
                 .update();
@@ -110,12 +115,16 @@ class AuditResults {
                         .optional()
                         .map(OffsetDateTime::toInstant);
         var checks =
-                jdbc.sql("select name, holds, detail from shop_audit_check order by position")
+                jdbc.sql(
+                                "select rule, holds, detail from shop_audit_check "
+                                        + AuditFindings.OF_KNOWN_RULES
+                                        + "order by position")
                         .query((row, _) ->
                                 new Check(
-                                        row.getString("name"),
+                                        AuditRule.valueOf(row.getString("rule")),
                                         row.getBoolean("holds"),
-                                        row.getString("detail")))
+                                        row.getString("detail"),
+                                        null))
                         .list();
         return new Findings(ranAt.orElse(null), checks);
     }

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.starter.audit.Check;
+import com.winemall.audit.Check;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +67,7 @@ class AuditSchedule {
 
     private static void log(Check check) {
         log.atError()
-                .addKeyValue("check", check.name())
+                .addKeyValue("rule", check.ruleId())
                 .addKeyValue("detail", check.detail())
                 .log("audit found a broken invariant");
     }

@@ -2,8 +2,8 @@ package com.winemall.orchestrator.audit;
 
 import static java.util.stream.Collectors.joining;
 
-import com.winemall.orchestrator.audit.CopyRule.FactList;
-import com.winemall.starter.audit.Check;
+import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,38 +23,34 @@ final class CopyAudit {
 
     private static final UUID BEFORE_ALL = new UUID(0, 0);
 
-    private final Services services;
-    private final String authorization;
+    private final FactReader reader;
 
-    CopyAudit(Services services, String authorization) {
-        this.services = services;
-        this.authorization = authorization;
+    CopyAudit(FactReader reader) {
+        this.reader = reader;
     }
 
-    /// @param lag takes the place of the grace period for a difference that is no finding yet
-    Check check(
-            CopyRule rule,
-            Scope scope,
-            Selection selection,
-            Instant now,
-            Duration grace,
-            Duration lag) {
-        var name = rule.sentence() + " (grace " + grace.toSeconds() + " s)";
+    /// @param lag is added to the grace period for a difference that is no finding yet
+    Check check(CopyRule rule, Scope scope, Selection selection, Instant now, Duration lag) {
+
+        var grace = rule.id().grace();
         try {
             var suspects = differences(rule, selection);
             suspects.removeIf(it ->
                     it.hasChangedSince(
-                            now.minus(scope.knows(rule.sentence(), it.id()) ? grace : lag)));
+                            now.minus(scope.knows(rule.id(), it.id()) ? grace : grace.plus(lag))));
             var again =
                     Set.copyOf(
                             differences(
                                     rule,
                                     Selection.of(suspects.stream().map(Difference::id).toList())));
             var offenders =
-                    suspects.stream().filter(again::contains).map(it -> it.describe(rule)).toList();
-            return Check.of(name, offenders, offenders.size());
+                    suspects.stream()
+                            .filter(again::contains)
+                            .map(it -> new Violation(it.id(), it.describe(rule)))
+                            .toList();
+            return Check.of(rule.id(), offenders);
         } catch (RestClientException e) {
-            return new Check(name, false, ShopAudit.reason(e));
+            return Check.notRun(rule.id(), ShopAudit.reason(e));
         }
     }
 
@@ -98,16 +94,7 @@ final class CopyAudit {
     }
 
     private List<Items> page(FactList list, Selection selection, UUID after) {
-        var path = "/audit/" + list.name() + "?";
-        return selection.page(
-                after,
-                query ->
-                        List.of(
-                                services.get(
-                                        list.service(),
-                                        path + query,
-                                        authorization,
-                                        Items[].class)));
+        return reader.page(list, selection, after, Items.class);
     }
 
     /// What one service knows about an order, a member, a wine or a sale.
@@ -142,7 +129,7 @@ final class CopyAudit {
             return "%s: %s lacks %s"
                     .formatted(
                             id(),
-                            rule.copy().service(),
+                            rule.copy().service().id(),
                             missingKinds().stream().distinct().collect(joining(", ")));
         }
     }

@@ -1,23 +1,27 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.CopyRepair;
+import com.winemall.audit.Repair;
+import com.winemall.audit.RepairApi;
+import com.winemall.audit.RepairKind;
+import com.winemall.audit.order.MissingMailApi;
+import com.winemall.audit.order.RestatedEventApi;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.audit.CopyAudit.Difference;
 import com.winemall.orchestrator.audit.CopyAudit.Items;
 import com.winemall.orchestrator.saga.LostMessages;
-import com.winemall.starter.audit.CopyRepair;
-import com.winemall.starter.audit.Repair;
-import com.winemall.starter.audit.RestatedEvent;
+import com.winemall.settings.Messages;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.ResourceBundle;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 
 /// Mends what lost events have left out. Kafka seldom loses only one record, so the same repair is
@@ -25,27 +29,33 @@ import org.springframework.stereotype.Component;
 @Component
 class CopyRepairs implements Repair {
 
+    private static final Messages TEXTS = Messages.named("lost-events");
+
     /// So many repairs end well within the time that the gateway waits for an answer.
     private static final int AT_ONCE_MAX = 100;
 
-    private final Services services;
+    private final ServiceClients clients;
     private final AuditFindings findings;
     private final LostMessages sagas;
 
-    CopyRepairs(Services services, AuditFindings findings, LostMessages sagas) {
-        this.services = services;
+    CopyRepairs(ServiceClients clients, AuditFindings findings, LostMessages sagas) {
+        this.clients = clients;
         this.findings = findings;
         this.sagas = sagas;
     }
 
     @Override
+    public RepairKind kind() {
+        return RepairKind.MEND_COPY;
+    }
+
+    @Override
     public List<Plan> plans(Request request) {
         var rule = ruleOf(request);
-        var id = request.id().orElse(null);
-        if (rule == null || id == null) {
-            return List.of();
-        }
-        var own = differences(rule, List.of(id), request).stream().findAny().orElse(null);
+        var own =
+                differences(rule, List.of(request.subject()), request).stream()
+                        .findAny()
+                        .orElse(null);
         if (own == null) {
             return List.of();
         }
@@ -74,25 +84,24 @@ class CopyRepairs implements Repair {
     }
 
     /// A paid order without any mail also breaks the rule about the outcomes of orders.
-    private static @Nullable CopyRule ruleOf(Request request) {
-        return request.rule().startsWith(OutcomeMailRepair.RULE)
+    private static CopyRule ruleOf(Request request) {
+        return request.rule() == AuditRule.OUTCOME_HAS_MAIL
                 ? CopyRule.MAILS
                 : CopyRule.ALL.stream()
-                        .filter(it -> request.rule().startsWith(it.sentence()))
+                        .filter(it -> it.id() == request.rule())
                         .findAny()
-                        .orElse(null);
+                        .orElseThrow();
     }
 
     private List<UUID> openFindings(Request request) {
         return findings.unresolved().stream()
-                .filter(it ->
-                        it.rule().equals(request.rule()) && it.status() == Finding.Status.OPEN)
-                .map(it -> UUID.fromString(it.subject()))
+                .filter(it -> it.ruleId() == request.rule() && it.status() == Finding.Status.OPEN)
+                .map(Finding::subject)
                 .toList();
     }
 
     private List<Difference> differences(CopyRule rule, Collection<UUID> ids, Request request) {
-        return new CopyAudit(services, request.authorization())
+        return new CopyAudit(new FactReader(clients, request.authorization()))
                 .differences(rule, Selection.of(ids));
     }
 
@@ -131,43 +140,29 @@ class CopyRepairs implements Repair {
                         versionOf(difference.original()),
                         versionOf(difference.copy()));
         switch (kind) {
-            case PUBLISH_MEMBER, PUBLISH_DELETION -> call("user-service", "member", gap, request);
-            case DELETE_ACCOUNT_AGAIN -> call("user-service", "deleted-member", gap, request);
-            case CORRECT_GRADE -> call("user-service", "grade", gap, request);
-            case CORRECT_SHIPMENT -> call("product-service", "shipment", gap, request);
-            case CORRECT_PACK_SIZE -> call("order-service", "pack-size", gap, request);
-            case SEND_OFFERS -> call("order-service", "offers", gap, request);
+            case PUBLISH_MEMBER, PUBLISH_DELETION ->
+                    call(ShopService.USERS, "member", gap, request);
+            case DELETE_ACCOUNT_AGAIN -> call(ShopService.USERS, "deleted-member", gap, request);
+            case CORRECT_GRADE -> call(ShopService.USERS, "grade", gap, request);
+            case CORRECT_SHIPMENT -> call(ShopService.PRODUCTS, "shipment", gap, request);
+            case CORRECT_PACK_SIZE -> call(ShopService.ORDERS, "pack-size", gap, request);
+            case SEND_OFFERS -> call(ShopService.ORDERS, "offers", gap, request);
             case WRITE_MISSING_MAILS -> writeMails(gap, request.authorization());
         }
     }
 
-    private void call(String service, String repair, CopyRepair.Gap gap, Request request) {
-        services.send(
-                HttpMethod.POST,
-                service,
-                "/repairs/copies/" + repair,
-                request.authorization(),
-                gap,
-                Void.class);
+    private void call(ShopService service, String repair, CopyRepair.Gap gap, Request request) {
+        clients.withToken(RepairApi.class, service, request.authorization()).mend(repair, gap);
     }
 
     /// The timeline comes first, because the finding stays until the mails are written.
     private void writeMails(CopyRepair.Gap gap, String authorization) {
         var events =
-                List.of(
-                        services.get(
-                                "order-service",
-                                "/repairs/order-events/" + gap.id(),
-                                authorization,
-                                RestatedEvent[].class));
+                clients.withToken(RestatedEventApi.class, ShopService.ORDERS, authorization)
+                        .events(gap.id());
         sagas.completeTimeline(new OrderId(gap.id()), events);
-        services.send(
-                HttpMethod.POST,
-                "notification-service",
-                "/repairs/order-mails",
-                authorization,
-                events.stream().filter(it -> gap.missing().contains(it.item())).toList(),
-                Void.class);
+        clients.withToken(MissingMailApi.class, ShopService.NOTIFICATIONS, authorization)
+                .write(events.stream().filter(it -> gap.missing().contains(it.item())).toList());
     }
 
     private static long versionOf(@Nullable Items facts) {
@@ -175,13 +170,7 @@ class CopyRepairs implements Repair {
     }
 
     static LocalizedText text(String key, Object... values) {
-        return new LocalizedText(text(Locale.KOREAN, key, values), text(Locale.ROOT, key, values));
-    }
-
-    private static String text(Locale language, String key, Object[] values) {
-        return ResourceBundle.getBundle("com.winemall.orchestrator.audit.lost-events", language)
-                .getString(key)
-                .formatted(values);
+        return TEXTS.inAllLanguages(key, values);
     }
 
     /// The names are those of the repairs in the API, and the keys of their texts.

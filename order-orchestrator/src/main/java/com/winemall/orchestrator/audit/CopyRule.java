@@ -1,5 +1,7 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.starter.calls.ShopService;
 import java.util.List;
 import java.util.Set;
 
@@ -8,63 +10,63 @@ import java.util.Set;
 /// the copy must have every item of the original (ADR 70).
 ///
 /// @param withoutCopy the items that count as copied if the copy's list does not have the id
-public record CopyRule(String sentence, FactList original, FactList copy, Set<String> withoutCopy) {
+record CopyRule(AuditRule id, FactList original, FactList copy, Set<String> withoutCopy) {
 
     static final CopyRule MEMBERS =
             new CopyRule(
-                    "mails go to every member's present address, with their present choices",
-                    new FactList("user-service", "members"),
-                    new FactList("notification-service", "customers"),
+                    AuditRule.MEMBER_IS_COPIED,
+                    new FactList(ShopService.USERS, "members"),
+                    new FactList(ShopService.NOTIFICATIONS, "customers"),
                     Set.of());
 
     static final CopyRule ADDRESSES =
             new CopyRule(
-                    "every address that mails go to belongs to a member",
-                    new FactList("notification-service", "customers-with-address"),
-                    new FactList("user-service", "members"),
+                    AuditRule.ADDRESS_HAS_MEMBER,
+                    new FactList(ShopService.NOTIFICATIONS, "customers-with-address"),
+                    new FactList(ShopService.USERS, "members"),
                     Set.of());
 
     static final CopyRule FORMER_MEMBERS =
             new CopyRule(
-                    "the orders of every deleted account are treated as a former customer's",
-                    new FactList("user-service", "former-members"),
-                    new FactList("order-service", "former-customers"),
+                    AuditRule.DELETION_IS_COPIED,
+                    new FactList(ShopService.USERS, "former-members"),
+                    new FactList(ShopService.ORDERS, "former-customers"),
                     Set.of());
 
     static final CopyRule MAILS =
             new CopyRule(
-                    "every payment, pick-up, shipment, withdrawal and refund has its mail",
-                    new FactList("order-service", "due-mails"),
-                    new FactList("notification-service", "written-mails"),
+                    AuditRule.PROGRESS_HAS_MAIL,
+                    new FactList(ShopService.ORDERS, "due-mails"),
+                    new FactList(ShopService.NOTIFICATIONS, "written-mails"),
                     Set.of());
 
     static final CopyRule OFFERS =
             new CopyRule(
-                    "every customer on the list of an open allocation has their offer",
-                    new FactList("order-service", "due-offers"),
-                    new FactList("notification-service", "written-mails"),
+                    AuditRule.SHARE_HAS_OFFER,
+                    new FactList(ShopService.ORDERS, "due-offers"),
+                    new FactList(ShopService.NOTIFICATIONS, "written-mails"),
                     Set.of());
 
     static final CopyRule GRADES =
             new CopyRule(
-                    "exactly the large paid orders make their customers VIPs",
-                    new FactList("order-service", "large-orders"),
-                    new FactList("user-service", "graded-orders"),
+                    AuditRule.LARGE_ORDER_MAKES_VIP,
+                    new FactList(ShopService.ORDERS, "large-orders"),
+                    new FactList(ShopService.USERS, "graded-orders"),
                     Set.of("MAKES_NO_VIP"));
 
-    /// A paid order without stock breaks a [Rule] instead.
+    /// A paid order without stock breaks an [OrderRule] instead.
     static final CopyRule SHIPMENTS =
             new CopyRule(
-                    "the stock knows which paid orders have left the shop",
-                    new FactList("order-service", "shipments"),
-                    new FactList("product-service", "shipments"),
+                    AuditRule.SHIPMENT_IS_COPIED,
+                    new FactList(ShopService.ORDERS, "shipments"),
+                    new FactList(ShopService.PRODUCTS, "shipments"),
                     Set.of("SENT", "IN_SHOP"));
 
     static final CopyRule PACK_SIZES =
             new CopyRule(
-                    "orders count the bottles of a case as the catalogue does",
-                    new FactList("product-service", "pack-sizes"),
-                    new FactList("order-service", "pack-sizes"),
+                    AuditRule.PACK_SIZE_IS_COPIED,
+                    new FactList(ShopService.PRODUCTS, "pack-sizes"),
+                    new FactList(ShopService.ORDERS, "pack-sizes"),
                     Set.of("PACK_SIZE 1"));
 
     static final List<CopyRule> ALL =
@@ -77,12 +79,4 @@ public record CopyRule(String sentence, FactList original, FactList copy, Set<St
                     GRADES,
                     SHIPMENTS,
                     PACK_SIZES);
-
-    /// Returns whether a check of the audit is one of these rules.
-    public static boolean isOne(String check) {
-        return ALL.stream().anyMatch(rule -> check.startsWith(rule.sentence()));
-    }
-
-    /// @param name of the service's `AuditFacts`
-    record FactList(String service, String name) {}
 }

@@ -21,9 +21,9 @@ sealed interface Fact {
             @JsonProperty("id") UUID orderId,
             String status,
             @Nullable String reason,
-            @Nullable Integer units,
+            int units,
             @JsonProperty("updatedAt") Instant since,
-            @Nullable Boolean usesCoupon)
+            boolean usesCoupon)
             implements Fact {
 
         static final Set<String> MAILS_OF_AN_END =
@@ -58,15 +58,14 @@ sealed interface Fact {
 
     /// @param state HELD, COMMITTED or WAITING; MIXED if the lines of the order differ
     /// @param units that the order has, without those that it gave up
-    record LiveHold(UUID orderId, String state, @Nullable Integer units, Instant since)
-            implements Fact {
+    record LiveHold(UUID orderId, String state, int units, Instant since) implements Fact {
 
         boolean isCommitted() {
             return state.equals("COMMITTED");
         }
     }
 
-    record LiveRedemption(UUID orderId, String couponCode, Instant since) implements Fact {}
+    record LiveRedemption(UUID orderId, Instant since) implements Fact {}
 
     /// @param kinds of the mails about the order, sent or not
     record ToldCustomer(UUID orderId, Set<String> kinds, Instant since) implements Fact {}

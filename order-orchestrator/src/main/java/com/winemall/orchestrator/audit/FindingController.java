@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.audit.Repair;
+import com.winemall.audit.Repairs;
 import com.winemall.orchestrator.audit.ServiceRepairs.OfferedRepairs;
-import com.winemall.starter.audit.Repair;
-import com.winemall.starter.audit.Repairs;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -120,7 +120,7 @@ class FindingController {
             throw notOpen(finding);
         }
         return new Repair.Request(
-                finding.rule(), finding.subject(), caller.nameAndId(), authorization);
+                finding.ruleId(), finding.subject(), caller.nameAndId(), authorization);
     }
 
     private Finding find(UUID id) {

@@ -1,8 +1,9 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.audit.Repair;
+import com.winemall.audit.RepairKind;
 import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.saga.LostMessages;
-import com.winemall.starter.audit.Repair;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -11,8 +12,6 @@ import org.springframework.stereotype.Component;
 @Component
 class OutcomeMailRepair implements Repair {
 
-    static final String RULE = "every customer is told when an order is accepted, paid or ended";
-
     private final LostMessages sagas;
 
     OutcomeMailRepair(LostMessages sagas) {
@@ -20,8 +19,13 @@ class OutcomeMailRepair implements Repair {
     }
 
     @Override
+    public RepairKind kind() {
+        return RepairKind.PUBLISH_OUTCOME;
+    }
+
+    @Override
     public List<Plan> plans(Request request) {
-        return request.idUnder(RULE).map(OrderId::new).flatMap(sagas::outcomeWithMail).stream()
+        return sagas.outcomeWithMail(new OrderId(request.subject())).stream()
                 .map(outcome ->
                         new Plan(
                                 "PUBLISH_OUTCOME",

@@ -4,9 +4,9 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.audit.AuditQueries;
 import com.winemall.orchestrator.audit.Fact.SagaFact;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.starter.audit.AuditQueries;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;

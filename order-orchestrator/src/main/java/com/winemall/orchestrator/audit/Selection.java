@@ -1,14 +1,15 @@
 package com.winemall.orchestrator.audit;
 
-import static java.util.stream.Collectors.joining;
-
+import com.winemall.audit.AuditApi;
+import com.winemall.audit.IdList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The rows that the audit reads of the services' lists. The lists are ordered by id.
 sealed interface Selection {
@@ -23,8 +24,8 @@ sealed interface Selection {
 
     /// Returns the next rows after an id, or none at the end of the list.
     ///
-    /// @param list makes one request with the given query string
-    <T> List<T> page(UUID after, Function<String, List<T>> list);
+    /// @param list the name of the list
+    List<Map<String, @Nullable Object>> page(AuditApi service, String list, UUID after);
 
     static Selection of(Collection<UUID> ids) {
         var sorted = new TreeSet<>(AS_POSTGRES);
@@ -32,25 +33,20 @@ sealed interface Selection {
         return new Some(sorted);
     }
 
-    /// The value of a query parameter with these ids.
-    static String joined(Collection<UUID> ids) {
-        return ids.stream().map(UUID::toString).collect(joining(","));
-    }
-
     record All(int pageSize) implements Selection {
 
         @Override
-        public <T> List<T> page(UUID after, Function<String, List<T>> list) {
-            return list.apply("after=" + after + "&limit=" + pageSize);
+        public List<Map<String, @Nullable Object>> page(AuditApi service, String list, UUID after) {
+            return service.facts(list, null, after, pageSize);
         }
     }
 
     record Some(NavigableSet<UUID> ids) implements Selection {
 
         @Override
-        public <T> List<T> page(UUID after, Function<String, List<T>> list) {
+        public List<Map<String, @Nullable Object>> page(AuditApi service, String list, UUID after) {
             for (var next = idsAfter(after); !next.isEmpty(); next = idsAfter(next.getLast())) {
-                var rows = list.apply("ids=" + joined(next));
+                var rows = service.facts(list, new IdList(next), after, AuditApi.PAGE_SIZE_MAX);
                 if (!rows.isEmpty()) {
                     return rows;
                 }

@@ -1,6 +1,12 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.starter.audit.Check;
+import com.winemall.audit.AuditApi;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.IdList;
+import com.winemall.audit.Violation;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,36 +24,34 @@ import org.springframework.web.client.RestClientException;
 /// Checks each service, and compares what the services know about each order.
 ///
 /// The services are asked one after the other, so two facts may disagree only because a change is
-/// in progress. A problem counts if nothing about the order has changed for ten seconds, and if a
-/// second reading returns the same facts: they were all true between the two readings.
+/// in progress. A problem counts if nothing about the order has changed in the grace period, and if
+/// a second reading returns the same facts: they were all true between the two readings.
 @Component
 class ShopAudit {
 
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    /// In a rush, the consumers that write mails and keep copies fall behind the orders. So a
+    /// scheduled audit extends their grace period to three minutes before it takes an event for
+    /// lost. That has to be shorter than [AuditProgress#OVERLAP].
+    private static final Duration LAG_TOLERATED = Duration.ofSeconds(170);
 
-    /// In a rush, the consumers that write mails and keep copies fall behind the orders. A finding
-    /// would put these orders on hold, so a scheduled audit waits this long before it takes an
-    /// event for lost. It has to be shorter than [AuditProgress#OVERLAP].
-    private static final Duration LAG_TOLERATED = Duration.ofMinutes(3);
-
-    private static final int PAGE_SIZE = 5_000;
+    private static final int PAGE_SIZE = AuditApi.PAGE_SIZE_MAX;
     private static final int SECOND_READINGS_MAX = 1_000;
 
-    private static final List<String> SERVICES =
+    static final List<ShopService> SERVICES =
             List.of(
-                    "product-service",
-                    "order-service",
-                    "coupon-service",
-                    "notification-service",
-                    "user-service");
+                    ShopService.PRODUCTS,
+                    ShopService.ORDERS,
+                    ShopService.COUPONS,
+                    ShopService.NOTIFICATIONS,
+                    ShopService.USERS);
 
-    private final Services services;
+    private final ServiceClients clients;
     private final SagaFacts sagas;
 
     private final Clock clock;
 
-    ShopAudit(Services services, SagaFacts sagas, Clock clock) {
-        this.services = services;
+    ShopAudit(ServiceClients clients, SagaFacts sagas, Clock clock) {
+        this.clients = clients;
         this.sagas = sagas;
 
         this.clock = clock;
@@ -62,7 +66,7 @@ class ShopAudit {
     }
 
     List<Check> run(String authorization, Scope scope, int pageSize) {
-        return run(authorization, scope, pageSize, GRACE);
+        return run(authorization, scope, pageSize, Duration.ZERO);
     }
 
     private List<Check> run(String authorization, Scope scope, int pageSize, Duration lag) {
@@ -70,26 +74,15 @@ class ShopAudit {
         Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {
             try {
-                var query = "";
+                var api = clients.withToken(AuditApi.class, service, authorization);
                 if (scope instanceof Scope.Changes(_, var since, var suspects, _)) {
-                    changed.addAll(
-                            List.of(
-                                    services.get(
-                                            service,
-                                            "/audit/changes?since=" + since,
-                                            authorization,
-                                            UUID[].class)));
-                    query = "?since=" + since + "&suspects=" + Selection.joined(suspects);
+                    changed.addAll(api.changes(since));
+                    checks.addAll(api.checks(since, new IdList(suspects)));
+                } else {
+                    checks.addAll(api.checks(null, null));
                 }
-                checks.addAll(
-                        List.of(
-                                services.get(
-                                        service,
-                                        "/audit/checks" + query,
-                                        authorization,
-                                        Check[].class)));
             } catch (RestClientException e) {
-                checks.add(new Check(service + " answers", false, reason(e)));
+                checks.add(unanswered(service, e));
             }
         }
         var selection =
@@ -101,28 +94,25 @@ class ShopAudit {
                         yield Selection.of(changed);
                     }
                 };
-        checks.addAll(compare(authorization, scope, selection, pageSize, lag));
-        var copies = new CopyAudit(services, authorization);
+        var reader = new FactReader(clients, authorization);
+        checks.addAll(compare(reader, scope, selection, pageSize, lag));
+        var copies = new CopyAudit(reader);
         for (var rule : CopyRule.ALL) {
-            checks.add(copies.check(rule, scope, selection, clock.instant(), GRACE, lag));
+            checks.add(copies.check(rule, scope, selection, clock.instant(), lag));
         }
-        checks.add(new EventAudit(services, authorization, selection).check());
+        checks.add(new SaleAudit(reader, selection).check());
 
         return checks;
     }
 
     private List<Check> compare(
-            String authorization, Scope scope, Selection selection, int pageSize, Duration lag) {
+            FactReader reader, Scope scope, Selection selection, int pageSize, Duration lag) {
         Map<Source, Cursor> cursors = new EnumMap<>(Source.class);
         for (var source : Source.values()) {
-            cursors.put(
-                    source,
-                    new Cursor(after -> source.read(services, selection, after, authorization)));
+            cursors.put(source, new Cursor(after -> source.read(reader, selection, after)));
         }
         var suspects = suspects(scope, cursors, pageSize, lag);
-        return Rule.ALL.stream()
-                .map(rule -> check(rule, suspects, cursors, authorization))
-                .toList();
+        return OrderRule.ALL.stream().map(rule -> check(rule, suspects, cursors, reader)).toList();
     }
 
     private List<Suspect> suspects(
@@ -133,12 +123,13 @@ class ShopAudit {
                 !batch.isEmpty();
                 batch = batch(cursors, pageSize)) {
             for (var facts : batch) {
-                for (var rule : Rule.ALL) {
-                    var problem = rule.test().apply(facts, now.plus(GRACE));
-                    var wait = rule.sentence().equals(OutcomeMailRepair.RULE) ? lag : GRACE;
+                for (var rule : OrderRule.ALL) {
+                    var grace = rule.id().grace();
+                    var problem = rule.test().apply(facts, now.plus(grace));
+                    var wait = rule.id() == AuditRule.OUTCOME_HAS_MAIL ? grace.plus(lag) : grace;
                     if (problem != null
                             && (facts.areOlderThan(now.minus(wait))
-                                    || scope.knows(rule.sentence(), facts.orderId()))) {
+                                    || scope.knows(rule.id(), facts.orderId()))) {
                         suspects.add(new Suspect(rule, problem, facts));
                     }
                 }
@@ -173,37 +164,36 @@ class ShopAudit {
     }
 
     private Check check(
-            Rule rule, List<Suspect> all, Map<Source, Cursor> cursors, String authorization) {
-        var name = rule.sentence() + " (grace " + GRACE.toSeconds() + " s)";
+            OrderRule rule, List<Suspect> all, Map<Source, Cursor> cursors, FactReader reader) {
         var failure =
                 cursors.entrySet().stream()
                         .filter(cursor -> rule.needs().contains(cursor.getKey()))
                         .flatMap(cursor -> cursor.getValue().failure().stream())
                         .findFirst();
         if (failure.isPresent()) {
-            return new Check(name, false, reason(failure.get()));
+            return Check.notRun(rule.id(), reason(failure.get()));
         }
         var suspects = all.stream().filter(suspect -> suspect.rule().equals(rule)).toList();
         try {
             var offenders =
                     suspects.stream()
                             .limit(SECOND_READINGS_MAX)
-                            .filter(suspect -> isUnchanged(suspect, authorization))
-                            .map(Suspect::problem)
+                            .filter(suspect -> isUnchanged(suspect, reader))
+                            .map(it -> new Violation(it.facts().orderId(), it.problem()))
                             .toList();
             int unread = Math.max(0, suspects.size() - SECOND_READINGS_MAX);
-            return Check.of(name, offenders, offenders.size() + (long) unread);
+            return Check.of(rule.id(), offenders, offenders.size() + (long) unread);
         } catch (RestClientException e) {
-            return new Check(name, false, reason(e));
+            return Check.notRun(rule.id(), reason(e));
         }
     }
 
-    private boolean isUnchanged(Suspect suspect, String authorization) {
+    private boolean isUnchanged(Suspect suspect, FactReader reader) {
         var id = suspect.facts().orderId();
         var needs = suspect.rule().needs();
         Map<Source, Fact> facts = new EnumMap<>(Source.class);
         for (var source : needs) {
-            source.read(services, new Selection.All(1), before(id), authorization).stream()
+            source.read(reader, new Selection.All(1), before(id)).stream()
                     .filter(fact -> fact.orderId().equals(id))
                     .forEach(fact -> facts.put(source, fact));
         }
@@ -218,9 +208,23 @@ class ShopAudit {
         return new UUID(id.getMostSignificantBits() - (low == 0 ? 1 : 0), low - 1);
     }
 
+    static Check unanswered(ShopService service, RestClientException e) {
+        var rule =
+                switch (service) {
+                    case USERS -> AuditRule.USER_SERVICE_ANSWERS;
+                    case PRODUCTS -> AuditRule.PRODUCT_SERVICE_ANSWERS;
+                    case ORDERS -> AuditRule.ORDER_SERVICE_ANSWERS;
+                    case COUPONS -> AuditRule.COUPON_SERVICE_ANSWERS;
+                    case NOTIFICATIONS -> AuditRule.NOTIFICATION_SERVICE_ANSWERS;
+                    case ORCHESTRATOR ->
+                            throw new IllegalArgumentException("the audit does not call itself");
+                };
+        return Check.notRun(rule, reason(e));
+    }
+
     static String reason(RestClientException e) {
         return "no answer: " + e.getClass().getSimpleName();
     }
 
-    private record Suspect(Rule rule, String problem, Facts facts) {}
+    private record Suspect(OrderRule rule, String problem, Facts facts) {}
 }

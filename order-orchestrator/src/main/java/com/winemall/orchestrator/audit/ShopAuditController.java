@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.audit.Check;
 import com.winemall.orchestrator.audit.AuditResults.Findings;
-import com.winemall.starter.audit.Check;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.util.List;

@@ -4,32 +4,29 @@ import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
+import com.winemall.starter.calls.ShopService;
 import java.util.List;
 import java.util.UUID;
 
 /// The lists of facts that other services publish, ordered by order id.
 enum Source {
-    ORDERS("order-service", "/audit/orders", OrderFact[].class),
-    HOLDS("product-service", "/audit/live-holds", LiveHold[].class),
-    COUPONS("coupon-service", "/audit/live-redemptions", LiveRedemption[].class),
-    MAILS("notification-service", "/audit/told-customers", ToldCustomer[].class);
+    ORDERS(ShopService.ORDERS, "orders", OrderFact.class),
+    HOLDS(ShopService.PRODUCTS, "live-holds", LiveHold.class),
+    COUPONS(ShopService.COUPONS, "live-redemptions", LiveRedemption.class),
+    MAILS(ShopService.NOTIFICATIONS, "told-customers", ToldCustomer.class);
 
-    private final String service;
-    private final String path;
-    private final Class<? extends Fact[]> type;
+    private final ShopService service;
+    private final String list;
+    private final Class<? extends Fact> type;
 
-    Source(String service, String path, Class<? extends Fact[]> type) {
+    Source(ShopService service, String list, Class<? extends Fact> type) {
         this.service = service;
-        this.path = path;
+        this.list = list;
         this.type = type;
     }
 
     /// @throws org.springframework.web.client.RestClientException if the service does not answer
-    List<Fact> read(Services services, Selection selection, UUID after, String authorization) {
-        return selection.page(
-                after,
-                query ->
-                        List.<Fact>of(
-                                services.get(service, path + "?" + query, authorization, type)));
+    List<Fact> read(FactReader reader, Selection selection, UUID after) {
+        return reader.page(new FactList(service, list), selection, after, type);
     }
 }

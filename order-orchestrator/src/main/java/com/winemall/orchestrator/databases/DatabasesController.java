@@ -1,16 +1,15 @@
 package com.winemall.orchestrator.databases;
 
-import com.winemall.orchestrator.services.ServiceAddresses;
-import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.database.DatabaseApi;
 import com.winemall.starter.database.DatabaseState;
 import com.winemall.starter.database.RewindResolution;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.validation.Valid;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -31,7 +29,6 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /// Shows administrators which databases went back in time and which clocks differ. It calls the
@@ -41,15 +38,11 @@ import org.springframework.web.client.RestClientException;
 class DatabasesController {
 
     private static final Logger log = LoggerFactory.getLogger(DatabasesController.class);
-    private static final HttpTimeouts TIMEOUTS =
-            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
-    private final Map<String, Instances> services;
-    private final RestClient http;
+    private final ServiceClients clients;
 
-    DatabasesController(ServiceAddresses addresses, RestClient.Builder builder) {
-        this.services = addresses.services();
-        this.http = builder.requestFactory(TIMEOUTS.requests()).build();
+    DatabasesController(ServiceClients clients) {
+        this.clients = clients;
     }
 
     @Operation(summary = "List the databases of all services, with rewinds and differing clocks")
@@ -59,11 +52,12 @@ class DatabasesController {
                     String authorization) {
         Map<String, CompletableFuture<Optional<DatabaseState>>> answers = new TreeMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            services.forEach((name, instances) ->
-                    answers.put(
-                            name,
-                            CompletableFuture.supplyAsync(
-                                    () -> stateOf(instances, authorization), threads)));
+            for (var service : ShopService.values()) {
+                answers.put(
+                        service.id(),
+                        CompletableFuture.supplyAsync(
+                                () -> stateOf(service, authorization), threads));
+            }
         }
         List<DatabaseState> databases = new ArrayList<>();
         List<String> unavailable = new ArrayList<>();
@@ -82,19 +76,12 @@ class DatabasesController {
             @Valid @RequestBody RewindResolution body,
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
-        var instances = services.get(service);
-        if (instances == null) {
+        var target = ShopService.withId(service).orElse(null);
+        if (target == null) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There is no such service");
         }
         try {
-            return instances.ask(address ->
-                    http.post()
-                            .uri(address + "/database/rewinds/{id}/resolution", id)
-                            .header(HttpHeaders.AUTHORIZATION, authorization)
-                            .contentType(MediaType.APPLICATION_JSON)
-                            .body(body)
-                            .retrieve()
-                            .requiredBody(DatabaseState.class));
+            return clients.withToken(DatabaseApi.class, target, authorization).resolve(id, body);
         } catch (HttpClientErrorException.NotFound _) {
             throw new ProblemException(CommonProblem.NOT_FOUND, service + " has no rewind " + id);
         } catch (HttpClientErrorException.BadRequest _) {
@@ -109,18 +96,13 @@ class DatabasesController {
         }
     }
 
-    private Optional<DatabaseState> stateOf(Instances service, String authorization) {
+    private Optional<DatabaseState> stateOf(ShopService service, String authorization) {
         try {
             return Optional.of(
-                    service.ask(address ->
-                            http.get()
-                                    .uri(address + "/database")
-                                    .header(HttpHeaders.AUTHORIZATION, authorization)
-                                    .retrieve()
-                                    .requiredBody(DatabaseState.class)));
+                    clients.withToken(DatabaseApi.class, service, authorization).state());
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("target", service)
+                    .addKeyValue("target", service.id())
                     .addKeyValue("reason", e.toString())
                     .log("state of the database not read");
             return Optional.empty();

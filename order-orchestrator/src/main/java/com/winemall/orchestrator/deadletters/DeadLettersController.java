@@ -1,111 +1,89 @@
 package com.winemall.orchestrator.deadletters;
 
-import com.winemall.orchestrator.services.ServiceAddresses;
-import com.winemall.starter.deadletter.DeadLetter;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.deadletter.DeadLetter.Status;
+import com.winemall.starter.deadletter.DeadLetterApi;
 import com.winemall.starter.deadletter.DeadLetterView;
 import com.winemall.starter.deadletter.Discard;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.enums.ParameterIn;
-import io.swagger.v3.oas.annotations.media.ArraySchema;
-import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.util.UriComponentsBuilder;
-import tools.jackson.databind.JsonNode;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/// The dead letters of all services, for administrators.
+/// The dead letters of all services, for administrators. It calls the services with the
+/// administrator's own token.
 @RestController
 @RequestMapping("/api/dead-letters")
 class DeadLettersController {
 
-    private static final Comparator<JsonNode> NEWEST_FIRST =
-            Comparator.comparing((JsonNode letter) -> Instant.parse(letter.path("at").asString()))
-                    .thenComparing(letter -> letter.path("id").asString())
+    private static final Logger log = LoggerFactory.getLogger(DeadLettersController.class);
+
+    private static final Comparator<DeadLetterView> NEWEST_FIRST =
+            Comparator.comparing(DeadLetterView::at)
+                    .thenComparing(letter -> letter.id().toString())
                     .reversed();
 
-    private final ServiceAddresses settings;
-    private final DeadLetterClient client;
-    private final JsonMapper json;
+    private final ServiceClients clients;
 
-    DeadLettersController(ServiceAddresses settings, DeadLetterClient client, JsonMapper json) {
-        this.settings = settings;
-        this.client = client;
-        this.json = json;
+    DeadLettersController(ServiceClients clients) {
+        this.clients = clients;
     }
 
     /// Lists the newest letters first. Services that do not respond are skipped, and the response
     /// names them in `unavailable`.
     @Operation(summary = "Search the dead letters of all services")
     @GetMapping
-    @Parameter(name = "topic", in = ParameterIn.QUERY, schema = @Schema(type = "string"))
-    @Parameter(
-            name = "status",
-            in = ParameterIn.QUERY,
-            schema = @Schema(implementation = DeadLetter.Status.class))
-    @Parameter(name = "q", in = ParameterIn.QUERY, schema = @Schema(type = "string"))
-    @ApiResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = DeadLetterPage.class)))
-    ResponseEntity<?> search(
+    DeadLetterPage search(
             @Valid Paging paging,
-            HttpServletRequest request,
+            @RequestParam(required = false) @Nullable String topic,
+            @RequestParam(required = false) @Nullable Status status,
+            @RequestParam(required = false) @Nullable String q,
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
-        // All letters up to the end of this page may come from one service, so each service is
-        // asked for that many.
-        long wanted = paging.offset() + paging.size();
-        int chunk = (int) Math.min(wanted, Paging.SIZE_MAX);
-        var query = Objects.toString(request.getQueryString(), "");
-        List<JsonNode> letters = new ArrayList<>();
+        List<DeadLetterView> letters = new ArrayList<>();
         List<String> unavailable = new ArrayList<>();
         long total = 0;
-        for (var service : settings.services().entrySet()) {
-            var first = client.get(service.getValue(), page(query, 0, chunk), authorization);
-            if (first.isPresent() && first.get().getStatusCode().is4xxClientError()) {
-                return forward(first.get(), request);
-            }
-            if (first.filter(DeadLettersController::isOk).isEmpty()) {
-                unavailable.add(service.getKey());
-                continue;
-            }
-            long ofService = addPage(first.get(), letters);
-            total += ofService;
-            for (int number = 1; (long) number * chunk < Math.min(ofService, wanted); number++) {
-                var next =
-                        client.get(service.getValue(), page(query, number, chunk), authorization)
-                                .filter(DeadLettersController::isOk)
-                                .orElseThrow(DeadLettersController::unavailable);
-                addPage(next, letters);
+        for (var service : ShopService.values()) {
+            var api = clients.withToken(DeadLetterApi.class, service, authorization);
+            try {
+                var pages = upToTheEndOf(paging, page -> api.search(topic, status, q, page));
+                pages.forEach(page -> letters.addAll(page.content()));
+                total += pages.getFirst().page().totalElements();
+            } catch (HttpClientErrorException e) {
+                throw forwarded(e);
+            } catch (RestClientException e) {
+                logFailure(service, e);
+                unavailable.add(service.id());
             }
         }
-        if (unavailable.size() == settings.services().size()) {
+        if (unavailable.size() == ShopService.values().length) {
             throw unavailable();
         }
         var content =
@@ -114,101 +92,81 @@ class DeadLettersController {
                         .skip(paging.offset())
                         .limit(paging.size())
                         .toList();
-        var page = PageOf.of(content, paging, total).page();
-        return ResponseEntity.ok(new DeadLetterPage(content, page, unavailable));
+        return new DeadLetterPage(content, PageOf.of(content, paging, total).page(), unavailable);
     }
 
-    /// @return how many letters the service has in all
-    private long addPage(ResponseEntity<String> response, List<JsonNode> letters) {
-        var document = json.readTree(response.getBody());
-        document.path("content").valueStream().forEach(letters::add);
-        return document.path("page").path("totalElements").asLong();
+    /// All letters up to the end of the requested page may come from one service, so each service
+    /// is asked for that many.
+    private static List<PageOf<DeadLetterView>> upToTheEndOf(
+            Paging paging, Function<Paging, PageOf<DeadLetterView>> service) {
+        long wanted = paging.offset() + paging.size();
+        int size = (int) Math.min(wanted, Paging.SIZE_MAX);
+        List<PageOf<DeadLetterView>> pages = new ArrayList<>();
+        do {
+            pages.add(service.apply(new Paging(pages.size(), size, null)));
+        } while ((long) pages.size() * size
+                < Math.min(pages.getFirst().page().totalElements(), wanted));
+        return pages;
     }
 
     @Operation(summary = "Handle a dead letter again")
     @PostMapping("/{id}/redrive")
-    @ApiResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = DeadLetterView.class)))
-    ResponseEntity<?> redrive(
-            @PathVariable String id,
-            HttpServletRequest request,
+    DeadLetterView redrive(
+            @Parameter(schema = @Schema(type = "string")) @PathVariable UUID id,
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
-        return decide(id, "redrive", null, request, authorization);
+        return decide(id, service -> service.redrive(id), authorization);
     }
 
-    /// @param body validated by the service that has the letter
     @Operation(summary = "Discard a dead letter")
     @PostMapping("/{id}/discard")
-    @ApiResponse(
-            responseCode = "200",
-            content = @Content(schema = @Schema(implementation = DeadLetterView.class)))
-    ResponseEntity<?> discard(
-            @PathVariable String id,
-            @Schema(implementation = Discard.class) @RequestBody(required = false)
-                    @Nullable String body,
-            HttpServletRequest request,
+    DeadLetterView discard(
+            @Parameter(schema = @Schema(type = "string")) @PathVariable UUID id,
+            @Valid @RequestBody Discard body,
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
-        return decide(id, "discard", body, request, authorization);
+        return decide(id, service -> service.discard(id, body), authorization);
     }
 
-    /// Sends the decision to all services, because the id does not say which one has the letter.
-    private ResponseEntity<?> decide(
-            String id,
-            String decision,
-            @Nullable String body,
-            HttpServletRequest request,
-            String authorization) {
-        var responses =
-                settings.services().values().stream()
-                        .map(service -> client.decide(service, id, decision, body, authorization))
-                        .flatMap(Optional::stream)
-                        .sorted(
-                                Comparator.comparing(DeadLettersController::isNotFound)
-                                        .thenComparing(it -> it.getStatusCode().is5xxServerError()))
-                        .toList();
+    /// Asks one service after the other, because the id does not say which one has the letter.
+    private DeadLetterView decide(
+            UUID id, Function<DeadLetterApi, DeadLetterView> decision, String authorization) {
+        int withoutLetter = 0;
+        for (var service : ShopService.values()) {
+            try {
+                return decision.apply(
+                        clients.withToken(DeadLetterApi.class, service, authorization));
+            } catch (HttpClientErrorException.NotFound _) {
+                withoutLetter++;
+            } catch (HttpClientErrorException e) {
+                throw forwarded(e);
+            } catch (RestClientException e) {
+                logFailure(service, e);
+            }
+        }
         // A service that did not respond may have the letter.
-        if (responses.isEmpty()
-                || (isNotFound(responses.getFirst())
-                        && responses.size() < settings.services().size())) {
-            throw unavailable();
-        }
-        return forward(responses.getFirst(), request);
+        throw withoutLetter < ShopService.values().length
+                ? unavailable()
+                : new ProblemException(CommonProblem.NOT_FOUND, "There is no dead letter " + id);
     }
 
-    /// Passes a service's response on to the client. A problem's `instance` is replaced by the path
-    /// of this request.
-    private ResponseEntity<?> forward(ResponseEntity<String> response, HttpServletRequest request) {
-        var document = json.readTree(response.getBody());
-        if (document instanceof ObjectNode problem && problem.has("instance")) {
-            problem.put("instance", request.getRequestURI());
-        }
-        return ResponseEntity.status(response.getStatusCode())
-                .contentType(
-                        isOk(response)
-                                ? MediaType.APPLICATION_JSON
-                                : MediaType.APPLICATION_PROBLEM_JSON)
-                .body(document);
+    /// Makes a service's refusal the answer to this request.
+    private static ProblemException forwarded(HttpClientErrorException refusal) {
+        var document = JsonMapper.shared().readTree(refusal.getResponseBodyAsByteArray());
+        return new ProblemException(
+                new Problem(
+                        document.path("code").asString(""),
+                        refusal.getStatusCode().value(),
+                        document.path("title").asString("")),
+                document.path("detail").asString(""),
+                document.has("errors") ? Map.of("errors", document.get("errors")) : Map.of());
     }
 
-    /// The same query for another page.
-    private static String page(String query, int number, int size) {
-        return UriComponentsBuilder.newInstance()
-                .query(query)
-                .replaceQueryParam("page", number)
-                .replaceQueryParam("size", size)
-                .build()
-                .toUriString();
-    }
-
-    private static boolean isOk(ResponseEntity<String> response) {
-        return response.getStatusCode().is2xxSuccessful();
-    }
-
-    private static boolean isNotFound(ResponseEntity<String> response) {
-        return response.getStatusCode().isSameCodeAs(HttpStatus.NOT_FOUND);
+    private static void logFailure(ShopService service, RestClientException e) {
+        log.atWarn()
+                .addKeyValue("target", service.id())
+                .addKeyValue("reason", e.toString())
+                .log("dead letters not read");
     }
 
     private static ProblemException unavailable() {
@@ -218,8 +176,5 @@ class DeadLettersController {
 
     /// @param unavailable services whose letters are missing
     record DeadLetterPage(
-            @ArraySchema(schema = @Schema(implementation = DeadLetterView.class))
-                    List<JsonNode> content,
-            PageOf.Page page,
-            List<String> unavailable) {}
+            List<DeadLetterView> content, PageOf.Page page, List<String> unavailable) {}
 }

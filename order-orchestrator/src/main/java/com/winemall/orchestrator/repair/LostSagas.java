@@ -2,14 +2,17 @@ package com.winemall.orchestrator.repair;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Comparison;
+import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.starter.audit.Check;
-import com.winemall.starter.audit.Comparison;
 import com.winemall.starter.rewind.Rewinds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class LostSagas implements Comparison {
 
-    private static final String SENTENCE = "every order that Kafka has announced has a saga";
+    private static final AuditRule RULE = AuditRule.PLACED_ORDER_HAS_SAGA;
 
     /// An event is handled some time after it was sent, and the clocks may differ.
     private static final Duration MARGIN = Duration.ofMinutes(5);
@@ -54,17 +57,20 @@ class LostSagas implements Comparison {
                                     this::keepThoseWithoutSaga));
         } catch (KafkaException e) {
             log.atWarn().setCause(e).log("order events not read from Kafka");
-            return new Check(SENTENCE, false, "no answer: " + e.getClass().getSimpleName());
+            return Check.notRun(RULE, "no answer: " + e.getClass().getSimpleName());
         }
         jdbc.sql(
                         "delete from lost_saga where exists (select from saga where saga.order_id = lost_saga.order_id)")
                 .update();
         var lost =
-                jdbc.sql(
-                                "select order_id || ' was placed, and has no saga' from lost_saga order by order_id")
-                        .query((row, _) -> row.getString(1))
+                jdbc.sql("select order_id from lost_saga order by order_id")
+                        .query((row, _) -> row.getObject("order_id", UUID.class))
                         .list();
-        return Check.of(SENTENCE, lost, lost.size());
+        return Check.of(
+                RULE,
+                lost.stream()
+                        .map(id -> new Violation(id, id + " was placed, and has no saga"))
+                        .toList());
     }
 
     private void keepThoseWithoutSaga(List<OrderPlaced> orders) {

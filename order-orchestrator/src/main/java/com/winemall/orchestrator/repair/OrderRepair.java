@@ -1,22 +1,24 @@
 package com.winemall.orchestrator.repair;
 
+import com.winemall.audit.Repair;
+import com.winemall.audit.RepairKind;
+import com.winemall.audit.Repairs;
+import com.winemall.audit.order.KnownOrder;
+import com.winemall.audit.order.KnownOrder.Keeping;
+import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
+import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.orchestrator.audit.CopyRule;
-import com.winemall.orchestrator.audit.Services;
-import com.winemall.orchestrator.repair.KnownOrder.Keeping;
-import com.winemall.orchestrator.repair.Participants.OrderAndMoney;
-import com.winemall.orchestrator.repair.Participants.StockOutcome;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.SagaRepairHandler;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.starter.audit.Repair;
-import com.winemall.starter.audit.Repairs;
+import com.winemall.starter.calls.ServiceClients;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,32 +39,28 @@ import org.springframework.stereotype.Component;
 @Component
 class OrderRepair implements Repair {
 
-    /// A missing mail is no reason to touch the order, and neither is an outdated copy.
-    private static final String RULE_OF_MAILS = "every customer is told";
-
-    private final Services services;
+    private final ServiceClients clients;
     private final SagaRepairHandler sagas;
     private final LostSagas lostSagas;
     private final Clock clock;
 
-    OrderRepair(Services services, SagaRepairHandler sagas, LostSagas lostSagas, Clock clock) {
-        this.services = services;
+    OrderRepair(ServiceClients clients, SagaRepairHandler sagas, LostSagas lostSagas, Clock clock) {
+        this.clients = clients;
         this.sagas = sagas;
         this.lostSagas = lostSagas;
         this.clock = clock;
     }
 
     @Override
+    public RepairKind kind() {
+        return RepairKind.SETTLE_ORDER;
+    }
+
+    @Override
     public List<Plan> plans(Request request) {
-        var id = request.id().map(OrderId::new).orElse(null);
-        if (id == null
-                || request.rule().startsWith(RULE_OF_MAILS)
-                || CopyRule.isOne(request.rule())) {
-            return List.of();
-        }
+        var id = new OrderId(request.subject());
         var planner =
-                new Planner(
-                        new Participants(services, request.authorization()), request.operator());
+                new Planner(new Participants(clients, request.authorization()), request.operator());
         var found = planner.participants.find(id);
         return Stream.of(
                         Optional.ofNullable(found.order()).flatMap(planner::keeping),
@@ -116,7 +114,7 @@ class OrderRepair implements Repair {
 
         /// While units are missing, adds the last buyer who came later and has not got the wine
         /// yet.
-        private StockOutcome previewStock(KnownOrder order, Set<OrderId> displaced) {
+        private RestoreStock.Outcome previewStock(KnownOrder order, Set<OrderId> displaced) {
             var stock = participants.restoreStock(order, List.of(), true);
             for (var wine : stock.missing().stream().map(OrderLine::productId).toList()) {
                 for (var buyer : participants.buyers(wine, order.placed().eventId())) {
@@ -130,7 +128,7 @@ class OrderRepair implements Repair {
             return stock;
         }
 
-        private List<Step> stepsToKeep(KnownOrder order, StockOutcome stock) {
+        private List<Step> stepsToKeep(KnownOrder order, RestoreStock.Outcome stock) {
             List<Step> steps = new ArrayList<>();
             if (!stock.sold().isEmpty()) {
                 steps.add(RepairTexts.sold(order, stock.sold()));
@@ -271,7 +269,7 @@ class OrderRepair implements Repair {
 
     private static boolean isEverything(KnownOrder order, List<OrderLine> units) {
         return units.stream().mapToInt(OrderLine::quantity).sum()
-                == order.lines().stream().mapToInt(KnownOrder.Line::quantity).sum();
+                == order.unitsLeft().stream().mapToInt(ReducedLine::quantity).sum();
     }
 
     /// A compensation has to name each wine with a positive quantity, even one that was taken out

@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.saga;
 
+import com.winemall.audit.order.RestatedEvent;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.orchestrator.saga.Sagas.Logged;
-import com.winemall.starter.audit.RestatedEvent;
 import com.winemall.starter.outbox.Outbox;
 import java.util.ArrayList;
 import java.util.List;

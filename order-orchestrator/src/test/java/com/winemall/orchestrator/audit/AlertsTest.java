@@ -2,8 +2,9 @@ package com.winemall.orchestrator.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
 import com.winemall.orchestrator.audit.AuditResults.Findings;
-import com.winemall.starter.audit.Check;
 import com.winemall.test.TestClock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -31,15 +32,15 @@ class AlertsTest {
     @Test
     void every_invariant_has_its_own_time_series() throws IOException {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        var checks = Rule.ALL.stream().map(rule -> new Check(rule.sentence(), true, "")).toList();
+        var checks = OrderRule.ALL.stream().map(rule -> Check.of(rule.id(), List.of())).toList();
 
         new AuditMetrics(registry, new TestClock(NOW)).show(new Findings(NOW, checks));
 
         assertThat(expression("AuditInvariantBroken"))
-                .isEqualTo("min by (name) (winemall_audit_holds) == 0");
-        for (var rule : Rule.ALL) {
+                .isEqualTo("min by (rule) (winemall_audit_holds) == 0");
+        for (var rule : OrderRule.ALL) {
             assertThat(registry.scrape())
-                    .contains("winemall_audit_holds{name=\"" + rule.sentence() + "\"} 1.0");
+                    .contains("winemall_audit_holds{rule=\"" + rule.id() + "\"} 1.0");
         }
     }
 
@@ -47,7 +48,9 @@ class AlertsTest {
     void every_alert_has_its_metric_and_its_section_of_the_runbook() throws IOException {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new AuditMetrics(registry, new TestClock(NOW))
-                .show(new Findings(NOW, List.of(new Check("an invariant", true, ""))));
+                .show(
+                        new Findings(
+                                NOW, List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of()))));
         var headings =
                 Files.readString(RUNBOOK)
                         .lines()

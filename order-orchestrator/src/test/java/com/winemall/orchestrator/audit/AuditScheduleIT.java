@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.audit.Check;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -29,13 +30,14 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.test.web.servlet.client.RestTestClient;
-import org.springframework.web.client.RestClient;
 
 /// Scheduled audits.
 @OrchestratorServiceTest
 @Tag("slow")
 class AuditScheduleIT {
 
+    private static final AuditRule OF_ORDERS = AuditRule.DUE_ORDER_IS_HANDLED;
+    private static final AuditRule OF_PRODUCTS = AuditRule.HELD_MATCHES_HOLDS;
     private static final Duration INTERVAL = Duration.ofMinutes(15);
     private static final Duration RECHECK = AuditResults.RECHECK_DELAY;
     private static final Duration LEASE = Duration.ofMinutes(10);
@@ -102,16 +104,16 @@ class AuditScheduleIT {
 
     @Test
     void each_invariant_has_a_gauge_and_the_result_an_age() {
-        services.says("orders", new Check("an invariant of orders", false, "one is wrong"));
-        services.says("products", new Check("an invariant of products", true, ""));
+        services.says("orders", Check.notRun(OF_ORDERS, "one is wrong"));
+        services.says("products", Check.of(OF_PRODUCTS, List.of()));
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
 
-        assertThat(holds("an invariant of orders")).isZero();
-        assertThat(holds("an invariant of products")).isEqualTo(1);
+        assertThat(holds(OF_ORDERS)).isZero();
+        assertThat(holds(OF_PRODUCTS)).isEqualTo(1);
         assertThat(meters.find(AuditMetrics.HOLDS).gauges())
-                .hasSize(3 + Rule.ALL.size() + CopyRule.ALL.size());
+                .hasSize(3 + OrderRule.ALL.size() + CopyRule.ALL.size());
         var before = age();
         clock.advance(Duration.ofMinutes(20));
         schedule.runIfDue();
@@ -120,7 +122,7 @@ class AuditScheduleIT {
 
     @Test
     void a_newly_broken_invariant_is_rechecked_soon() {
-        services.says("orders", new Check("an invariant of orders", false, "one is wrong"));
+        services.says("orders", Check.notRun(OF_ORDERS, "one is wrong"));
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
@@ -129,10 +131,10 @@ class AuditScheduleIT {
         schedule.runIfDue();
 
         assertThat(dueIn()).isBetween(INTERVAL.minusSeconds(30), INTERVAL);
-        services.says("orders", new Check("an invariant of orders", true, ""));
+        services.says("orders", Check.of(OF_ORDERS, List.of()));
         isDue();
         schedule.runIfDue();
-        assertThat(holds("an invariant of orders")).isEqualTo(1);
+        assertThat(holds(OF_ORDERS)).isEqualTo(1);
     }
 
     @Test
@@ -161,7 +163,7 @@ class AuditScheduleIT {
 
     @Test
     void without_a_token_the_audit_is_retried_soon() {
-        services.says("orders", new Check("an invariant of orders", false, "one is wrong"));
+        services.says("orders", Check.notRun(OF_ORDERS, "one is wrong"));
         services.dies("/users/auditor/token");
 
         schedule(INTERVAL).runIfDue();
@@ -172,17 +174,17 @@ class AuditScheduleIT {
 
     @Test
     void with_an_interval_of_zero_no_audit_runs_and_the_metrics_show_the_last_result() {
-        results.save(List.of(new Check("an invariant of orders", false, "one is wrong")));
+        results.save(List.of(Check.notRun(OF_ORDERS, "one is wrong")));
 
         schedule(Duration.ZERO).runIfDue();
 
         assertThat(services.secrets()).isEmpty();
-        assertThat(holds("an invariant of orders")).isZero();
+        assertThat(holds(OF_ORDERS)).isZero();
     }
 
     @Test
     void a_requested_audit_also_schedules_a_recheck() {
-        var broken = List.of(new Check("an invariant of orders", false, "one is wrong"));
+        var broken = List.of(Check.notRun(OF_ORDERS, "one is wrong"));
         isDueIn(INTERVAL);
 
         results.save(broken);
@@ -196,7 +198,7 @@ class AuditScheduleIT {
 
     @Test
     void operators_can_read_the_last_result() {
-        results.save(List.of(new Check("an invariant of orders", false, "one is wrong")));
+        results.save(List.of(Check.notRun(OF_ORDERS, "one is wrong")));
 
         latest(TestTokens.admin(new CustomerId(UUID.randomUUID()), clock.instant()))
                 .expectStatus()
@@ -204,8 +206,12 @@ class AuditScheduleIT {
                 .expectBody()
                 .jsonPath("$.ranAt")
                 .isNotEmpty()
+                .jsonPath("$.checks[0].ruleId")
+                .isEqualTo(OF_ORDERS.name())
                 .jsonPath("$.checks[0].name")
-                .isEqualTo("an invariant of orders")
+                .isEqualTo(OF_ORDERS.title().en())
+                .jsonPath("$.checks[0].title.ko")
+                .isEqualTo(OF_ORDERS.title().ko())
                 .jsonPath("$.checks[0].detail")
                 .isEqualTo("one is wrong");
         latest(TestTokens.customer(new CustomerId(UUID.randomUUID()), clock.instant()))
@@ -227,17 +233,12 @@ class AuditScheduleIT {
     // Helpers.
 
     private AuditSchedule schedule(Duration interval) {
-        var settings = services.settings(interval);
+        var settings = new AuditSettings(new AuditSettings.Schedule(interval));
         var progress = new AuditProgress(jdbc, findings, clock);
         return new AuditSchedule(
-                new ShopAudit(new Services(settings, RestClient.builder()), sagas, clock),
+                new ShopAudit(services.clients(), sagas, clock),
                 progress,
-                new AuditConclusion(
-                        List.of(),
-                        findings,
-                        results,
-                        progress,
-                        new Services(settings, RestClient.builder())),
+                new AuditConclusion(List.of(), findings, results, progress, services.clients()),
                 results,
                 token(interval, SECRET),
                 new AuditMetrics(meters, clock),
@@ -246,10 +247,9 @@ class AuditScheduleIT {
 
     private AuditToken token(Duration interval, @Nullable String secret) {
         return new AuditToken(
-                new AuditToken.Settings(
-                        services.at("users"), secret == null ? null : new Secret(secret)),
-                services.settings(interval),
-                RestClient.builder(),
+                new AuditToken.Settings(secret == null ? null : new Secret(secret)),
+                new AuditSettings(new AuditSettings.Schedule(interval)),
+                services.clients(),
                 new MockEnvironment());
     }
 
@@ -280,8 +280,8 @@ class AuditScheduleIT {
                         .longValue());
     }
 
-    private double holds(String name) {
-        return meters.get(AuditMetrics.HOLDS).tag("name", name).gauge().value();
+    private double holds(AuditRule rule) {
+        return meters.get(AuditMetrics.HOLDS).tag("rule", rule.name()).gauge().value();
     }
 
     private double age() {

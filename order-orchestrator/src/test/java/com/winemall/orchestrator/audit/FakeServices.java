@@ -1,23 +1,23 @@
 package com.winemall.orchestrator.audit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.winemall.audit.Check;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
-import com.winemall.starter.audit.Check;
 import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.springframework.web.client.RestClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The services that the audit reads, with lists that the test fills.
@@ -74,25 +75,27 @@ final class FakeServices implements AutoCloseable {
                 "/users/auditor/token",
                 exchange -> {
                     secrets.add(JSON.readTree(exchange.getRequestBody()).get("secret").asString());
-                    answer(exchange, "{\"accessToken\":\"good\"}".getBytes(UTF_8));
+                    answer(
+                            exchange,
+                            JSON.writeValueAsBytes(
+                                    Map.of(
+                                            "accessToken",
+                                            "good",
+                                            "tokenType",
+                                            "Bearer",
+                                            "expiresIn",
+                                            600)));
                 });
         server.createContext("/orders/audit/findings", exchange -> answer(exchange, new byte[0]));
         server.start();
     }
 
-    Instances at(String service) {
-        return Instances.valueOf(
-                "http://127.0.0.1:" + server.getAddress().getPort() + "/" + service);
-    }
-
-    AuditSettings settings(Duration interval) {
-        return new AuditSettings(
-                at("users"),
-                at("products"),
-                at("orders"),
-                at("coupons"),
-                at("notifications"),
-                new AuditSettings.Schedule(interval));
+    ServiceClients clients() {
+        var address = "http://127.0.0.1:" + server.getAddress().getPort();
+        return new ServiceClients(
+                service -> Instances.valueOf(address + pathOf(service)),
+                "key",
+                RestClient.builder());
     }
 
     void says(String service, Check check) {
@@ -115,19 +118,23 @@ final class FakeServices implements AutoCloseable {
         put("/notifications/audit/told-customers", told);
     }
 
-    void knows(CopyRule.FactList list, CopyAudit.Items items) {
+    void knows(FactList list, CopyAudit.Items items) {
         lists.get(pathOf(list)).put(items.id().toString(), items);
     }
 
-    private static String pathOf(CopyRule.FactList list) {
-        return "/" + list.service().replace("-service", "s") + "/audit/" + list.name();
+    private static String pathOf(ShopService service) {
+        return "/" + service.name().toLowerCase(Locale.ROOT);
     }
 
-    void knows(EventAudit.Event event) {
+    private static String pathOf(FactList list) {
+        return pathOf(list.service()) + "/audit/" + list.name();
+    }
+
+    void knows(SaleAudit.Sale event) {
         lists.get("/orders/audit/sale-events").put(event.eventId().toString(), event);
     }
 
-    void knows(EventAudit.Units units) {
+    void knows(SaleAudit.Units units) {
         lists.get("/products/audit/event-units").put(units.eventId().toString(), units);
     }
 
@@ -184,7 +191,10 @@ final class FakeServices implements AutoCloseable {
 
     private static List<Object> page(SortedMap<String, Object> list, String query) {
         if (query.startsWith("ids=")) {
-            return list.keySet().stream().filter(query::contains).map(list::get).toList();
+            return list.keySet().stream()
+                    .filter(query.substring(0, query.indexOf('&'))::contains)
+                    .map(list::get)
+                    .toList();
         }
         var after = query.replaceAll(".*after=([^&]*).*", "$1");
         int limit = Integer.parseInt(query.replaceAll(".*limit=([^&]*).*", "$1"));

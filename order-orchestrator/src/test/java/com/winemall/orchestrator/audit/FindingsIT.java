@@ -2,9 +2,12 @@ package com.winemall.orchestrator.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
-import com.winemall.starter.audit.Check;
 import com.winemall.test.TestTokens;
 import java.time.Instant;
 import java.util.List;
@@ -13,36 +16,43 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The life of a finding, from the audit that finds it to the one that resolves it.
 @OrchestratorServiceTest
 @Tag("slow")
 class FindingsIT {
 
+    private static final AuditRule RULE = AuditRule.PAYMENT_MATCHES_PROVIDER;
     private static final Scope EVERYTHING = new Scope.Everything(Instant.EPOCH, List.of());
 
+    private final JdbcClient jdbc;
     private final AuditFindings findings;
     private final RestTestClient http;
-    private String rule;
-    private String old;
 
-    FindingsIT(AuditFindings findings, @LocalServerPort int port) {
+    private UUID old;
+
+    FindingsIT(JdbcClient jdbc, AuditFindings findings, @LocalServerPort int port) {
+        this.jdbc = jdbc;
         this.findings = findings;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
     }
 
     @BeforeEach
     void anAuditFindsAViolation() {
-        rule = "rule " + UUID.randomUUID();
-        old = UUID.randomUUID().toString();
-        audit(old + " is wrong");
+        old = UUID.randomUUID();
+        audit(new Violation(old, "is wrong"));
     }
 
     @Test
     void an_acknowledged_finding_does_not_hide_a_new_one() {
-        var fresh = UUID.randomUUID() + " is wrong";
+        var fresh = new Violation(UUID.randomUUID(), "is wrong");
 
         post("/acknowledgement", Map.of("reason", "Counted by hand"))
                 .expectStatus()
@@ -53,8 +63,9 @@ class FindingsIT {
 
         assertThat(finding().acknowledgement().reason()).isEqualTo("Counted by hand");
         assertThat(finding().acknowledgement().by()).isNotBlank();
-        assertThat(audit(old + " is wrong in other words").holds()).isTrue();
-        assertThat(audit(old + " is wrong", fresh)).isEqualTo(Check.of(rule, List.of(fresh), 1));
+        assertThat(audit(new Violation(old, "is wrong in other words")).holds()).isTrue();
+        assertThat(audit(new Violation(old, "is wrong"), fresh))
+                .isEqualTo(Check.of(RULE, List.of(fresh), 1));
     }
 
     @Test
@@ -65,7 +76,7 @@ class FindingsIT {
         audit();
 
         assertThat(findings.find(first).orElseThrow().status()).isEqualTo(Finding.Status.RESOLVED);
-        assertThat(audit(old + " is wrong").holds()).isFalse();
+        assertThat(audit(new Violation(old, "is wrong")).holds()).isFalse();
         assertThat(finding().id()).isNotEqualTo(first);
     }
 
@@ -73,11 +84,18 @@ class FindingsIT {
     void a_check_that_could_not_run_or_names_only_some_violations_resolves_nothing() {
         post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
 
-        findings.record(EVERYTHING, List.of(new Check(rule, false, "no answer")));
-        findings.record(EVERYTHING, List.of(Check.of(rule, List.of("another one"), 2)));
+        findings.record(EVERYTHING, List.of(Check.notRun(RULE, "no answer")));
+        findings.record(
+                EVERYTHING,
+                List.of(Check.of(RULE, List.of(new Violation(UUID.randomUUID(), "is wrong")), 2)));
 
         assertThat(finding().status()).isEqualTo(Finding.Status.ACKNOWLEDGED);
-        assertThat(findings.record(EVERYTHING, List.of(Check.of(rule, List.of(old), 2))))
+        assertThat(
+                        findings.record(
+                                EVERYTHING,
+                                List.of(
+                                        Check.of(
+                                                RULE, List.of(new Violation(old, "is wrong")), 2))))
                 .noneMatch(Check::holds);
     }
 
@@ -93,9 +111,66 @@ class FindingsIT {
         assertThat(finding().repair()).isNull();
     }
 
-    private Check audit(String... offenders) {
+    @Test
+    void an_order_is_held_until_its_finding_is_acknowledged() {
+        assertThat(findings.doubts().held()).contains(new OrderId(old));
+        assertThat(findings.doubts().accepted()).isEmpty();
+
+        post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
+
+        assertThat(findings.doubts().held()).doesNotContain(new OrderId(old));
+        assertThat(findings.doubts().accepted()).containsExactly(new OrderId(old));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OUTCOME_HAS_MAIL", "PROGRESS_HAS_MAIL"})
+    void a_missing_mail_is_a_finding_that_holds_no_order(AuditRule rule) {
+        var order = UUID.randomUUID();
+
+        findings.record(
+                EVERYTHING, List.of(Check.of(rule, List.of(new Violation(order, "has no mail")))));
+
+        assertThat(findings.unresolved()).extracting(Finding::subject).contains(order);
+        assertThat(findings.doubts().held()).doesNotContain(new OrderId(order));
+    }
+
+    @Test
+    void a_finding_and_its_hold_outlive_a_service_that_words_the_rule_differently() {
+        var first = finding().id();
+        var mentioned = UUID.randomUUID();
+        var json = JsonMapper.shared();
+        ObjectNode sent =
+                json.valueToTree(
+                        Check.of(
+                                RULE,
+                                List.of(new Violation(old, mentioned + " has taken its money"))));
+        sent.put("name", "the books agree").putObject("title").put("en", "the books agree");
+
+        findings.record(EVERYTHING, List.of(json.treeToValue(sent, Check.class)));
+
+        assertThat(finding().id()).isEqualTo(first);
+        assertThat(findings.doubts().held())
+                .contains(new OrderId(old))
+                .doesNotContain(new OrderId(mentioned));
+
+        audit();
+
+        assertThat(findings.doubts().held()).doesNotContain(new OrderId(old));
+    }
+
+    @Test
+    void a_rule_that_was_removed_holds_no_order() {
+        jdbc.sql("update audit_finding set rule = 'REMOVED' where subject = ?").param(old).update();
+
+        assertThat(findings.doubts().held()).doesNotContain(new OrderId(old));
+        assertThat(findings.list(Finding.Status.OPEN, 0, 1_000))
+                .hasSize((int) findings.count(Finding.Status.OPEN))
+                .noneMatch(it -> it.subject().equals(old));
+    }
+
+    private Check audit(Violation... offenders) {
         return findings.record(
-                        EVERYTHING, List.of(Check.of(rule, List.of(offenders), offenders.length)))
+                        EVERYTHING, List.of(Check.of(RULE, List.of(offenders), offenders.length)))
                 .getFirst();
     }
 

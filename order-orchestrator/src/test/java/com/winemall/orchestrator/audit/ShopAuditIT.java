@@ -1,8 +1,19 @@
 package com.winemall.orchestrator.audit;
 
+import static com.winemall.audit.AuditRule.COMMITTED_STOCK_IS_PAID;
+import static com.winemall.audit.AuditRule.ENDED_ORDER_HAS_NO_COUPON;
+import static com.winemall.audit.AuditRule.ENDED_ORDER_HAS_NO_STOCK;
+import static com.winemall.audit.AuditRule.ORDER_MATCHES_HOLD;
+import static com.winemall.audit.AuditRule.ORDER_MATCHES_SAGA;
+import static com.winemall.audit.AuditRule.OUTCOME_HAS_MAIL;
+import static com.winemall.audit.AuditRule.PAID_ORDER_HAS_STOCK;
+import static com.winemall.audit.AuditRule.PAYABLE_ORDER_HAS_STOCK;
 import static com.winemall.orchestrator.OtherServices.rejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -14,7 +25,6 @@ import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.starter.audit.Check;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +39,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.web.client.RestClient;
 
 /// The audit of services that agree, that disagree, and that change during the audit.
 @OrchestratorServiceTest
@@ -37,21 +46,6 @@ import org.springframework.web.client.RestClient;
 class ShopAuditIT {
 
     private static final Duration GRACE = Duration.ofSeconds(10);
-
-    private static final String AGREE =
-            "orders and their sagas agree, and none is undecided for long (grace 10 s)";
-    private static final String NO_STOCK_OF_ENDED = "no ended order holds stock (grace 10 s)";
-    private static final String STOCK_OF_ACCEPTED =
-            "every order that can be paid has its stock (grace 10 s)";
-    private static final String STOCK_OF_PAID =
-            "every paid order has its stock, and its saga has ended so (grace 10 s)";
-    private static final String SAME_UNITS =
-            "every order has as many bottles as its lines say (grace 10 s)";
-    private static final String STOCK_LEFT =
-            "stock has left only for orders that are being paid or are paid (grace 10 s)";
-    private static final String TOLD =
-            "every customer is told when an order is accepted, paid or ended (grace 10 s)";
-    private static final String NO_COUPON_OF_ENDED = "no ended order holds a coupon (grace 10 s)";
 
     private final TestClock clock;
     private final SagaFacts sagas;
@@ -114,7 +108,7 @@ class ShopAuditIT {
 
         // Each list has several pages.
         assertThat(audit(2))
-                .hasSize(1 + Rule.ALL.size() + CopyRule.ALL.size())
+                .hasSize(1 + OrderRule.ALL.size() + CopyRule.ALL.size())
                 .allMatch(Check::holds);
     }
 
@@ -133,7 +127,7 @@ class ShopAuditIT {
         var closing = event("OPEN", null, 0, 0);
         services.beforeAnswer(path -> {
             if (path.contains("/event-units")) {
-                services.knows(new EventAudit.Event(closing, closing, "CLOSED", 10, null, 1));
+                services.knows(new SaleAudit.Sale(closing, closing, "CLOSED", 10, null, 1));
             }
         });
 
@@ -149,8 +143,8 @@ class ShopAuditIT {
     /// An event of ten units, and what the stock has for it.
     private UUID event(String status, @Nullable Integer available, int allotted, int earmarked) {
         var id = UUID.randomUUID();
-        services.knows(new EventAudit.Event(id, id, status, 10, available, 1));
-        services.knows(new EventAudit.Units(id, id, allotted, earmarked));
+        services.knows(new SaleAudit.Sale(id, id, status, 10, available, 1));
+        services.knows(new SaleAudit.Units(id, id, allotted, earmarked));
         return id;
     }
 
@@ -162,7 +156,7 @@ class ShopAuditIT {
         services.knows(orderIs(unheard, "PENDING"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(AGREE).detail())
+        assertThat(check(ORDER_MATCHES_SAGA).detail())
                 .contains(order.orderId() + " is NOTPAYED, its saga at ORDER_PAID")
                 .contains(unheard.orderId() + " is PENDING and has no saga");
     }
@@ -175,7 +169,7 @@ class ShopAuditIT {
         services.knows(hold(order, state));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(NO_STOCK_OF_ENDED).detail())
+        assertThat(check(ENDED_ORDER_HAS_NO_STOCK).detail())
                 .isEqualTo(order.orderId() + " has ended and is " + state);
     }
 
@@ -188,9 +182,9 @@ class ShopAuditIT {
         services.knows(redemption(unknown));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(NO_COUPON_OF_ENDED).detail())
-                .contains(order.orderId() + " has ended and uses SPRING")
-                .contains(unknown.orderId() + " has ended and uses SPRING");
+        assertThat(check(ENDED_ORDER_HAS_NO_COUPON).detail())
+                .contains(order.orderId() + " has ended and uses a coupon")
+                .contains(unknown.orderId() + " has ended and uses a coupon");
     }
 
     @Test
@@ -198,12 +192,12 @@ class ShopAuditIT {
         var order = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         services.knows(orderIs(order, "NOTPAYED"));
         clock.advance(GRACE.plusMillis(1));
-        var before = check(STOCK_OF_ACCEPTED);
+        var before = check(PAYABLE_ORDER_HAS_STOCK);
 
         clock.advance(OtherServices.PAYMENT_WINDOW.plus(Duration.ofSeconds(60)));
 
         assertThat(before.detail()).isEqualTo(order.orderId() + " is accepted and holds nothing");
-        assertThat(check(STOCK_OF_ACCEPTED).holds()).isTrue();
+        assertThat(check(PAYABLE_ORDER_HAS_STOCK).holds()).isTrue();
     }
 
     @Test
@@ -218,7 +212,7 @@ class ShopAuditIT {
         services.knows(hold(early, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(STOCK_OF_PAID).detail())
+        assertThat(check(PAID_ORDER_HAS_STOCK).detail())
                 .contains(without.orderId() + " is PREPARING, its stock given back")
                 .contains(held.orderId() + " is SHIPPING, its stock HELD")
                 .contains(early.orderId() + " is DELIVERED, its saga at ORDER_COMPLETED");
@@ -228,11 +222,11 @@ class ShopAuditIT {
     void an_order_with_fewer_bottles_than_its_stock() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var fact = orderIs(order, "DELIVERED");
-        services.knows(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), null));
+        services.knows(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), false));
         services.knows(hold(order, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(SAME_UNITS).detail())
+        assertThat(check(ORDER_MATCHES_HOLD).detail())
                 .isEqualTo(order.orderId() + " has 1 bottles, its stock 2");
     }
 
@@ -245,7 +239,7 @@ class ShopAuditIT {
         services.knows(hold(unknown, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(STOCK_LEFT).detail())
+        assertThat(check(COMMITTED_STOCK_IS_PAID).detail())
                 .contains(unpaid.orderId() + " is COMMITTED, its order NOTPAYED")
                 .contains(unknown.orderId() + " is COMMITTED, its order not known");
     }
@@ -262,7 +256,7 @@ class ShopAuditIT {
         services.knows(told(ended, "ORDER_ACCEPTED", "PAYMENT_REMINDER"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(TOLD).detail())
+        assertThat(check(OUTCOME_HAS_MAIL).detail())
                 .contains(accepted.orderId() + " is NOTPAYED and its customer got no mail about it")
                 .contains(paid.orderId() + " is PREPARING and its customer got no mail about it")
                 .contains(ended.orderId() + " is STOCK_OUT and its customer got no mail about it");
@@ -272,7 +266,7 @@ class ShopAuditIT {
     void a_scheduled_run_waits_for_mails_that_lag_behind_in_a_rush() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId().value();
-        var copied = CopyRule.MAILS.sentence() + " (grace 10 s)";
+        var copied = CopyRule.MAILS.id();
         services.knows(orderIs(order, "PREPARING"));
         services.knows(
                 CopyRule.MAILS.original(),
@@ -283,9 +277,9 @@ class ShopAuditIT {
         clock.advance(Duration.ofSeconds(121));
         var late = shopAudit().runScheduled("Bearer of the auditor", progress.everything());
 
-        assertThat(find(early, TOLD).holds()).isTrue();
+        assertThat(find(early, OUTCOME_HAS_MAIL).holds()).isTrue();
         assertThat(find(early, copied).holds()).isTrue();
-        assertThat(find(late, TOLD).detail()).contains(id.toString());
+        assertThat(find(late, OUTCOME_HAS_MAIL).detail()).contains(id.toString());
         assertThat(find(late, copied).detail()).contains(id.toString());
     }
 
@@ -308,7 +302,7 @@ class ShopAuditIT {
             }
         });
 
-        assertThat(find(audit(2), rule.sentence() + " (grace 10 s)").detail())
+        assertThat(find(audit(2), rule.id()).detail())
                 .isEqualTo(ids.getFirst() + ": notification-service lacks ORDER_READY");
     }
 
@@ -316,10 +310,11 @@ class ShopAuditIT {
     void an_order_whose_mails_may_have_been_deleted_needs_none() {
         var order = ended();
         var longAgo = clock.instant().minus(Duration.ofDays(31));
-        services.knows(new OrderFact(order.orderId().value(), "STOCK_OUT", null, 2, longAgo, null));
+        services.knows(
+                new OrderFact(order.orderId().value(), "STOCK_OUT", null, 2, longAgo, false));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(TOLD).holds()).isTrue();
+        assertThat(check(OUTCOME_HAS_MAIL).holds()).isTrue();
     }
 
     @Test
@@ -330,9 +325,9 @@ class ShopAuditIT {
         services.knows(told(settled, "ORDER_ACCEPTED", "ORDER_CANCELED"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(AGREE).detail())
+        assertThat(check(ORDER_MATCHES_SAGA).detail())
                 .isEqualTo(lost.orderId() + " does not exist, its saga is at ORDER_COMPLETED");
-        assertThat(check("every order that a customer was told of exists (grace 10 s)").detail())
+        assertThat(check(AuditRule.MAILED_ORDER_EXISTS).detail())
                 .isEqualTo(
                         lost.orderId() + " does not exist, and its customer got a mail about it");
     }
@@ -392,32 +387,32 @@ class ShopAuditIT {
 
         assertThat(checks)
                 .filteredOn(check -> check.detail().startsWith("no answer"))
-                .extracting(Check::name)
+                .extracting(Check::ruleId)
                 .containsExactly(
-                        "product-service answers",
-                        NO_STOCK_OF_ENDED,
-                        STOCK_OF_ACCEPTED,
-                        STOCK_OF_PAID,
-                        STOCK_LEFT,
-                        SAME_UNITS);
-        assertThat(find(checks, AGREE).holds()).isTrue();
-        assertThat(find(checks, NO_COUPON_OF_ENDED).detail())
-                .isEqualTo(order.orderId() + " has ended and uses SPRING");
+                        AuditRule.PRODUCT_SERVICE_ANSWERS,
+                        ENDED_ORDER_HAS_NO_STOCK,
+                        PAYABLE_ORDER_HAS_STOCK,
+                        PAID_ORDER_HAS_STOCK,
+                        COMMITTED_STOCK_IS_PAID,
+                        ORDER_MATCHES_HOLD);
+        assertThat(find(checks, ORDER_MATCHES_SAGA).holds()).isTrue();
+        assertThat(find(checks, ENDED_ORDER_HAS_NO_COUPON).detail())
+                .isEqualTo(order.orderId() + " has ended and uses a coupon");
     }
 
     @Test
     void the_checks_of_each_service_are_included() {
-        for (var name : List.of("orders", "products", "coupons", "notifications")) {
-            services.says(name, new Check("an invariant of " + name, false, "one is wrong"));
-        }
+        var wrong = List.of(new Violation(UUID.randomUUID(), "one is wrong"));
+        var ofProducts = Check.of(AuditRule.HELD_MATCHES_HOLDS, wrong);
+        var ofOrders = Check.of(AuditRule.DUE_ORDER_IS_HANDLED, wrong);
+        var ofCoupons = Check.of(AuditRule.COUPONS_ARE_COUNTED, wrong);
+        var ofMails = Check.of(AuditRule.MAIL_IS_SENT_ONCE, wrong);
+        services.says("orders", ofOrders);
+        services.says("products", ofProducts);
+        services.says("coupons", ofCoupons);
+        services.says("notifications", ofMails);
 
-        assertThat(audit(5_000))
-                .extracting(Check::name)
-                .startsWith(
-                        "an invariant of products",
-                        "an invariant of orders",
-                        "an invariant of coupons",
-                        "an invariant of notifications");
+        assertThat(audit(5_000)).startsWith(ofProducts, ofOrders, ofCoupons, ofMails);
     }
 
     @Test
@@ -427,7 +422,7 @@ class ShopAuditIT {
         }
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(AGREE).detail()).endsWith("; and 10 more");
+        assertThat(check(ORDER_MATCHES_SAGA).detail()).endsWith("; and 10 more");
     }
 
     @Test
@@ -451,7 +446,7 @@ class ShopAuditIT {
         var finding = findingAbout(id).id();
 
         assertThat(straysFoundIn(progress.changes())).containsExactly(id);
-        services.forgetsHold(new OrderFact(id, "CANCELLED", null, 2, clock.instant(), null));
+        services.forgetsHold(new OrderFact(id, "CANCELLED", null, 2, clock.instant(), false));
 
         assertThat(straysFoundIn(progress.changes())).isEmpty();
         assertThat(findings.unresolved()).extracting(Finding::id).doesNotContain(finding);
@@ -487,7 +482,12 @@ class ShopAuditIT {
         straysFoundIn(progress.everything());
 
         progress.advance(
-                progress.changes(), List.of(Check.of("an invariant", List.of("one is wrong"), 2)));
+                progress.changes(),
+                List.of(
+                        Check.of(
+                                ORDER_MATCHES_SAGA,
+                                List.of(new Violation(UUID.randomUUID(), "one is wrong")),
+                                2)));
 
         assertThat(progress.changes()).isInstanceOf(Scope.Everything.class);
     }
@@ -502,7 +502,7 @@ class ShopAuditIT {
     }
 
     private OrderFact orderIs(OrderPlaced order, String status) {
-        return new OrderFact(order.orderId().value(), status, null, 2, clock.instant(), null);
+        return new OrderFact(order.orderId().value(), status, null, 2, clock.instant(), false);
     }
 
     private LiveHold hold(OrderPlaced order, String state) {
@@ -514,15 +514,15 @@ class ShopAuditIT {
     }
 
     private LiveRedemption redemption(OrderPlaced order) {
-        return new LiveRedemption(order.orderId().value(), "SPRING", clock.instant());
+        return new LiveRedemption(order.orderId().value(), clock.instant());
     }
 
-    private Check check(String name) {
-        return find(audit(5_000), name);
+    private Check check(AuditRule rule) {
+        return find(audit(5_000), rule);
     }
 
-    private static Check find(List<Check> checks, String name) {
-        return checks.stream().filter(check -> check.name().equals(name)).findFirst().orElseThrow();
+    private static Check find(List<Check> checks, AuditRule rule) {
+        return checks.stream().filter(check -> check.ruleId() == rule).findFirst().orElseThrow();
     }
 
     private List<Check> audit(int pageSize) {
@@ -534,19 +534,21 @@ class ShopAuditIT {
         var checks = shopAudit().run("Bearer of an operator", scope);
         findings.record(scope, checks);
         progress.advance(scope, checks);
-        return Check.idsIn(find(checks, NO_STOCK_OF_ENDED).detail()).toList();
+        return Stream.ofNullable(find(checks, ENDED_ORDER_HAS_NO_STOCK).offenders())
+                .flatMap(it -> it.violations().stream())
+                .map(Violation::subject)
+                .toList();
     }
 
     private Finding findingAbout(UUID id) {
         return findings.unresolved().stream()
-                .filter(it -> it.subject().equals(id.toString()))
+                .filter(it -> it.subject().equals(id))
                 .findFirst()
                 .orElseThrow();
     }
 
     private ShopAudit shopAudit() {
-        var others = new Services(services.settings(Duration.ZERO), RestClient.builder());
-        return new ShopAudit(others, sagas, clock);
+        return new ShopAudit(services.clients(), sagas, clock);
     }
 
     /// A hold of an order that does not exist, which breaks a rule.

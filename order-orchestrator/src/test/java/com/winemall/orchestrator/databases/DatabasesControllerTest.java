@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.orchestrator.databases.DatabasesController.Databases;
-import com.winemall.orchestrator.services.ServiceAddresses;
 import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
 import com.winemall.starter.database.DatabaseState;
 import com.winemall.starter.database.RewindResolution;
 import com.winemall.starter.rewind.Rewind;
@@ -66,13 +67,14 @@ class DatabasesControllerTest {
                     }
                 });
         products.start();
-        var services =
-                Map.of(
-                        "product-service",
-                                Instances.valueOf(
-                                        "http://127.0.0.1:" + products.getAddress().getPort()),
-                        "order-service", Instances.valueOf("http://127.0.0.1:1"));
-        controller = new DatabasesController(new ServiceAddresses(services), RestClient.builder());
+        var up = Instances.valueOf("http://127.0.0.1:" + products.getAddress().getPort());
+        var down = Instances.valueOf("http://127.0.0.1:1");
+        controller =
+                new DatabasesController(
+                        new ServiceClients(
+                                service -> service == ShopService.PRODUCTS ? up : down,
+                                "key",
+                                RestClient.builder()));
     }
 
     @AfterEach
@@ -83,7 +85,15 @@ class DatabasesControllerTest {
     @Test
     void a_service_that_does_not_answer_is_named_beside_the_others() {
         assertThat(controller.list(TOKEN))
-                .isEqualTo(new Databases(List.of(REWOUND), List.of("order-service")));
+                .isEqualTo(
+                        new Databases(
+                                List.of(REWOUND),
+                                List.of(
+                                        "coupon-service",
+                                        "notification-service",
+                                        "order-orchestrator",
+                                        "order-service",
+                                        "user-service")));
     }
 
     @Test

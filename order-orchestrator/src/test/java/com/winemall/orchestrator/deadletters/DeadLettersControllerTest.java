@@ -3,61 +3,59 @@ package com.winemall.orchestrator.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.orchestrator.deadletters.FakeDeadLetters.Letter;
-import com.winemall.orchestrator.services.ServiceAddresses;
 import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.deadletter.DeadLetterView;
+import com.winemall.starter.deadletter.Discard;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.ResponseEntity;
-import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.web.client.RestClient;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 class DeadLettersControllerTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String TOKEN = "Bearer token";
 
     private final FakeDeadLetters orders = new FakeDeadLetters("order-service");
     private final FakeDeadLetters products = new FakeDeadLetters("product-service");
+    private final FakeDeadLetters others = new FakeDeadLetters("another service");
     private final DeadLettersController controller =
             new DeadLettersController(
-                    new ServiceAddresses(services()),
-                    new DeadLetterClient(RestClient.builder()),
-                    JSON);
+                    new ServiceClients(this::addressOf, "key", RestClient.builder()));
 
     @AfterEach
     void close() {
         orders.close();
         products.close();
+        others.close();
     }
 
     @Test
     void letters_of_all_services_are_merged_newest_first() {
-        List<Letter> letters = new ArrayList<>();
+        List<DeadLetterView> letters = new ArrayList<>();
         for (int i = 0; i < 150; i++) {
             letters.add((i % 3 == 0 ? orders : products).add("topic", START.plusSeconds(i / 2)));
         }
-        letters.sort(Letter.NEWEST_FIRST);
+        letters.sort(FakeDeadLetters.NEWEST_FIRST);
 
         for (int page = 0; page < 4; page++) {
-            var response = search("page=" + page + "&size=40", new Paging(page, 40, null));
+            var response = search(null, new Paging(page, 40, null));
 
-            assertThat(content(response))
+            assertThat(response.content())
                     .isEqualTo(letters.subList(page * 40, Math.min(150, page * 40 + 40)));
-            assertThat(document(response).at("/page/totalElements").asInt()).isEqualTo(150);
-            assertThat(document(response).at("/page/totalPages").asInt()).isEqualTo(4);
+            assertThat(response.page().totalElements()).isEqualTo(150);
+            assertThat(response.page().totalPages()).isEqualTo(4);
         }
     }
 
@@ -66,9 +64,9 @@ class DeadLettersControllerTest {
         products.add("other", START);
         var wanted = orders.add("order.outcomes", START);
 
-        var response = search("page=0&topic=order.outcomes&size=5", new Paging(0, 5, null));
+        var response = search("order.outcomes", new Paging(0, 5, null));
 
-        assertThat(content(response)).containsExactly(wanted);
+        assertThat(response.content()).containsExactly(wanted);
     }
 
     @Test
@@ -78,26 +76,28 @@ class DeadLettersControllerTest {
 
         var response = search(null, new Paging(null, null, null));
 
-        assertThat(content(response)).containsExactly(letter);
-        assertThat(document(response).at("/unavailable/0").asString()).isEqualTo("order-service");
+        assertThat(response.content()).containsExactly(letter);
+        assertThat(response.unavailable()).containsExactly("order-service");
     }
 
     @Test
     void without_any_response_the_letters_are_unavailable() {
         orders.respondWith(503);
         products.close();
+        others.close();
 
-        assertUnavailable(() -> search(null, new Paging(null, null, null)));
+        assertRefused(
+                CommonProblem.SERVICE_UNAVAILABLE,
+                () -> search(null, new Paging(null, null, null)));
     }
 
     @Test
     void a_refusal_is_forwarded() {
         orders.respondWith(403);
 
-        var response = search(null, new Paging(null, null, null));
-
-        assertThat(response.getStatusCode().value()).isEqualTo(403);
-        assertThat(document(response).path("instance").asString()).isEqualTo("/api/dead-letters");
+        var refusal = new Problem("TEST", 403, "");
+        assertRefused(refusal, () -> search(null, new Paging(null, null, null)));
+        assertRefused(refusal, () -> controller.redrive(UUID.randomUUID(), TOKEN));
     }
 
     @Test
@@ -105,11 +105,10 @@ class DeadLettersControllerTest {
         var letter = orders.add("topic", START);
         products.add("topic", START);
 
-        var redriven = decide(letter.id(), "redrive", null);
-        var discarded = decide(letter.id(), "discard", "{\"reason\":\"a test\"}");
+        var redriven = controller.redrive(letter.id(), TOKEN);
+        var discarded = controller.discard(letter.id(), new Discard("a test"), TOKEN);
 
-        assertThat(redriven.getStatusCode().value()).isEqualTo(200);
-        assertThat(discarded.getStatusCode().value()).isEqualTo(200);
+        assertThat(List.of(redriven, discarded)).containsOnly(letter);
         assertThat(orders.decisions()).containsExactly("redrive", "discard{\"reason\":\"a test\"}");
         assertThat(products.decisions()).isEmpty();
     }
@@ -118,48 +117,25 @@ class DeadLettersControllerTest {
     void a_letter_is_unknown_only_if_all_services_responded() {
         var unknown = UUID.randomUUID();
 
-        assertThat(decide(unknown, "redrive", null).getStatusCode().value()).isEqualTo(404);
+        assertRefused(CommonProblem.NOT_FOUND, () -> controller.redrive(unknown, TOKEN));
 
         products.close();
-        assertUnavailable(() -> decide(unknown, "redrive", null));
+        assertRefused(CommonProblem.SERVICE_UNAVAILABLE, () -> controller.redrive(unknown, TOKEN));
     }
 
-    private ResponseEntity<?> search(String query, Paging paging) {
-        var request = new MockHttpServletRequest("GET", "/api/dead-letters");
-        request.setQueryString(query);
-        return controller.search(paging, request, "Bearer token");
+    private DeadLettersController.DeadLetterPage search(@Nullable String topic, Paging paging) {
+        return controller.search(paging, topic, null, null, TOKEN);
     }
 
-    private ResponseEntity<?> decide(UUID letter, String decision, String body) {
-        var request = new MockHttpServletRequest("POST", "/api/dead-letters/" + letter);
-        return decision.equals("redrive")
-                ? controller.redrive(letter.toString(), request, "Bearer token")
-                : controller.discard(letter.toString(), body, request, "Bearer token");
-    }
-
-    private static void assertUnavailable(Runnable call) {
+    private static void assertRefused(Problem problem, Runnable call) {
         assertThatThrownBy(call::run)
                 .isInstanceOfSatisfying(
-                        ProblemException.class,
-                        e -> assertThat(e.problem()).isEqualTo(CommonProblem.SERVICE_UNAVAILABLE));
+                        ProblemException.class, e -> assertThat(e.problem()).isEqualTo(problem));
     }
 
-    private static List<Letter> content(ResponseEntity<?> response) {
-        return document(response)
-                .path("content")
-                .valueStream()
-                .map(letter -> JSON.treeToValue(letter, Letter.class))
-                .toList();
-    }
-
-    private static JsonNode document(ResponseEntity<?> response) {
-        return JSON.valueToTree(response.getBody());
-    }
-
-    private Map<String, Instances> services() {
-        Map<String, Instances> services = new LinkedHashMap<>();
-        Stream.of(Map.entry("order-service", orders), Map.entry("product-service", products))
-                .forEach(entry -> services.put(entry.getKey(), entry.getValue().address()));
-        return services;
+    private Instances addressOf(ShopService service) {
+        return Map.of(ShopService.ORDERS, orders, ShopService.PRODUCTS, products)
+                .getOrDefault(service, others)
+                .address();
     }
 }

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.starter.calls.Instances;
+import com.winemall.starter.deadletter.DeadLetter;
+import com.winemall.starter.deadletter.DeadLetterView;
+import com.winemall.starter.web.PageOf;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,11 +24,16 @@ import tools.jackson.databind.json.JsonMapper;
 /// A service's own dead letters, as its API returns them.
 final class FakeDeadLetters implements AutoCloseable {
 
+    static final Comparator<DeadLetterView> NEWEST_FIRST =
+            Comparator.comparing(DeadLetterView::at)
+                    .thenComparing(letter -> letter.id().toString())
+                    .reversed();
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final HttpServer server;
     private final String service;
-    private final List<Letter> letters = new CopyOnWriteArrayList<>();
+    private final List<DeadLetterView> letters = new CopyOnWriteArrayList<>();
     private final List<String> decisions = new CopyOnWriteArrayList<>();
     private volatile int status = 200;
 
@@ -46,8 +54,22 @@ final class FakeDeadLetters implements AutoCloseable {
         return Instances.valueOf("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    Letter add(String topic, Instant at) {
-        var letter = new Letter(UUID.randomUUID(), service, topic, at);
+    DeadLetterView add(String topic, Instant at) {
+        var letter =
+                new DeadLetterView(
+                        UUID.randomUUID(),
+                        service,
+                        topic,
+                        "orders",
+                        null,
+                        null,
+                        null,
+                        null,
+                        "failed",
+                        3,
+                        at,
+                        DeadLetter.Status.WAITING,
+                        List.of());
         letters.add(letter);
         return letter;
     }
@@ -97,13 +119,13 @@ final class FakeDeadLetters implements AutoCloseable {
                 letters.stream()
                         .filter(letter ->
                                 !query.contains("topic=") || query.contains(letter.topic()))
-                        .sorted(Letter.NEWEST_FIRST)
+                        .sorted(NEWEST_FIRST)
                         .toList();
         return Map.of(
                 "content",
                 found.stream().skip((long) page * size).limit(size).toList(),
                 "page",
-                Map.of("totalElements", found.size()));
+                new PageOf.Page(page, size, found.size(), Math.ceilDiv(found.size(), size)));
     }
 
     private static int number(String query, String name) {
@@ -119,13 +141,5 @@ final class FakeDeadLetters implements AutoCloseable {
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }
-    }
-
-    record Letter(UUID id, String service, String topic, Instant at) {
-
-        static final Comparator<Letter> NEWEST_FIRST =
-                Comparator.comparing(Letter::at)
-                        .thenComparing(letter -> letter.id().toString())
-                        .reversed();
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.order.fulfilment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
@@ -46,7 +47,8 @@ class BoxIT {
 
         shop.admin.delete("/api/orders/" + second + "/delivery").expect(200);
         assertThat(shop.get(first).text("status")).isEqualTo("SHIPPING");
-        assertThat(shop.brokenChecks()).noneMatch(check -> check.contains("box"));
+        assertThat(shop.brokenChecks())
+                .noneMatch(check -> check.contains(AuditRule.BOX_PAYS_ONE_DELIVERY.name()));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.audit.AuditRule;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
@@ -514,8 +515,10 @@ class PaymentIT {
         var broken = shop.brokenChecks();
 
         assertThat(broken).hasSize(2);
-        assertThat(broken.get(0)).contains("remaining bottles cost", cheated.toString());
-        assertThat(broken.get(1)).contains("provider's ledger", unknown.orderId().toString());
+        assertThat(broken.get(0))
+                .contains(AuditRule.PAYMENT_MATCHES_TOTAL.name(), cheated.toString());
+        assertThat(broken.get(1))
+                .contains(AuditRule.PAYMENT_MATCHES_PROVIDER.name(), unknown.orderId().toString());
         provider.release(unknown);
         jdbc.sql("update payment set amount = :total where order_id = :id")
                 .param("total", TOTAL)

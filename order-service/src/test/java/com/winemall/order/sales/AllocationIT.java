@@ -621,7 +621,7 @@ class AllocationIT {
 
     private List<String> brokenRules() {
         return shop.brokenChecks().stream()
-                .filter(check -> check.contains("allocation") || check.contains("admission"))
+                .filter(check -> check.contains("ALLOCATION") || check.contains("ADMISSION"))
                 .toList();
     }
 

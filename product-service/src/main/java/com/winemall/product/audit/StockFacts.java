@@ -1,10 +1,10 @@
 package com.winemall.product.audit;
 
+import com.winemall.audit.AuditChanges;
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.OrderId;
 import com.winemall.product.stock.OpenOrders;
-import com.winemall.starter.audit.AuditChanges;
-import com.winemall.starter.audit.AuditFacts;
-import com.winemall.starter.audit.CopyRepair;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -1,6 +1,7 @@
 package com.winemall.product.audit;
 
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -11,9 +12,9 @@ class StockInvariants {
     @Bean
     Invariant onHandIsTheSumOfItsMovements() {
         return new Invariant(
-                "stock: on hand is the sum of its movements",
+                AuditRule.ON_HAND_MATCHES_LEDGER,
                 """
-                select s.product_id || ': on hand ' || s.on_hand || ', ledger '
+                select s.product_id, s.product_id || ': on hand ' || s.on_hand || ', ledger '
                        || coalesce(sum(m.quantity), 0)
                 from stock s
                 left join stock_movement m on m.product_id = s.product_id
@@ -26,9 +27,9 @@ class StockInvariants {
     @Bean
     Invariant heldIsTheSumOfItsHolds() {
         return new Invariant(
-                "stock: held is the sum of its holds",
+                AuditRule.HELD_MATCHES_HOLDS,
                 """
-                select s.product_id || ': held ' || s.held || ', holds '
+                select s.product_id, s.product_id || ': held ' || s.held || ', holds '
                        || coalesce(sum(h.units), 0)
                 from stock s
                 left join (select product_id, quantity as units
@@ -53,9 +54,9 @@ class StockInvariants {
     @Bean
     Invariant anEventSellsWhatItWasAllotted() {
         return new Invariant(
-                "stock: an event's units are unsold, with its orders, or returned",
+                AuditRule.ALLOTMENT_ADDS_UP,
                 """
-                select a.event_id || ' (' || a.state || '): allotted ' || a.quantity
+                select a.event_id, a.event_id || ' (' || a.state || '): allotted ' || a.quantity
                        || ', left or returned ' || a.rest || ', with orders '
                        || with_orders
                 from stock_allotment a
@@ -78,9 +79,10 @@ class StockInvariants {
     @Bean
     Invariant whatASaleHasWrittenOffIsInTheLedger() {
         return new Invariant(
-                "stock: what a sale has written off is in the ledger",
+                AuditRule.WRITE_OFF_IS_IN_LEDGER,
                 """
-                select a.event_id || ': written off ' || a.written_off || ', ledger ' || ledger.units
+                select a.event_id,
+                       a.event_id || ': written off ' || a.written_off || ', ledger ' || ledger.units
                 from stock_allotment a
                 cross join lateral (
                     select coalesce(-sum(m.quantity), 0) as units
@@ -95,12 +97,12 @@ class StockInvariants {
     @Bean
     Invariant onlyAnEventsOrdersHaveItsUnits() {
         return new Invariant(
-                "stock: orders of an event have units of its allotment only",
+                AuditRule.ORDER_DRAWS_FROM_ALLOTMENT,
                 """
-                select h.order_id || ' of event ' || h.event_id || ': ' || h.state
+                select h.order_id, h.order_id || ' of event ' || h.event_id || ': ' || h.state
                 from stock_hold h
                 where h.event_id is not null
-                  and (:all or h.event_id = any(:ids::uuid[]))
+                  and (:all or h.event_id = any(:ids::uuid[]) or h.order_id = any(:ids::uuid[]))
                   and h.state in ('HELD', 'COMMITTED')
                   and not exists (select 1
                                   from stock_allotment a
@@ -113,9 +115,10 @@ class StockInvariants {
     @Bean
     Invariant plannedEventsComeBeforeTheShelf() {
         return new Invariant(
-                "stock: no unit is for sale while a planned event misses it, or kept for an ended one",
+                AuditRule.EARMARK_COMES_FIRST,
                 """
-                select e.event_id || ' has ' || e.units || ' of ' || e.wanted || ', free '
+                select e.event_id,
+                       e.event_id || ' has ' || e.units || ' of ' || e.wanted || ', free '
                        || s.on_hand - s.held
                 from stock_earmark e
                 join stock s on s.product_id = e.product_id
@@ -129,9 +132,9 @@ class StockInvariants {
     @Bean
     Invariant neverMoreHeldThanOnHand() {
         return new Invariant(
-                "stock: never negative, never more held than on hand",
+                AuditRule.HELD_WITHIN_ON_HAND,
                 """
-                select product_id || ': ' || held || ' of ' || on_hand
+                select product_id, product_id || ': ' || held || ' of ' || on_hand
                 from stock
                 where held < 0 or on_hand < held
                 """);
@@ -140,9 +143,9 @@ class StockInvariants {
     @Bean
     Invariant neverMoreSoldThanReceived() {
         return new Invariant(
-                "stock: never more sold than received",
+                AuditRule.SOLD_WITHIN_RECEIVED,
                 """
-                select product_id || ': balance ' || sum(quantity)
+                select product_id, product_id || ': balance ' || sum(quantity)
                 from stock_movement
                 where (:all or product_id = any(:ids::uuid[]))
                 group by product_id
@@ -153,9 +156,10 @@ class StockInvariants {
     @Bean
     Invariant soldIsWhatOrdersCommitted() {
         return new Invariant(
-                "stock: what was sold is what orders committed",
+                AuditRule.SOLD_MATCHES_COMMITTED,
                 """
-                select product_id || ': ledger ' || sum(sold) || ', holds ' || sum(committed)
+                select product_id,
+                       product_id || ': ledger ' || sum(sold) || ', holds ' || sum(committed)
                 from (select product_id, -quantity as sold, 0 as committed
                       from stock_movement
                       where kind in ('SOLD', 'RETURNED')
@@ -174,9 +178,10 @@ class StockInvariants {
     @Bean
     Invariant theLineIsCountedRight() {
         return new Invariant(
-                "stock: the number of queued orders is right",
+                AuditRule.QUEUE_IS_COUNTED,
                 """
-                select s.product_id || ': ' || s.waiting || ' counted, ' || count(h.order_id)
+                select s.product_id,
+                       s.product_id || ': ' || s.waiting || ' counted, ' || count(h.order_id)
                        || ' queued'
                 from stock s
                 left join stock_hold h on h.product_id = s.product_id and h.state = 'WAITING'

@@ -1,26 +1,20 @@
 package com.winemall.product.audit;
 
+import com.winemall.audit.order.OrderTrace;
+import com.winemall.audit.order.RestoreStock;
+import com.winemall.audit.order.StockRepairApi;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.RestoreStock;
 import com.winemall.product.stock.RestoreStockHandler;
-import com.winemall.starter.audit.OrderTrace;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// This service's part in the repair of an order, which order-orchestrator leads (ADR 69). The
-/// gateway has no route to it.
 @RestController
-class StockRepairController {
+class StockRepairController implements StockRepairApi {
 
     private static final int BUYERS_MAX = 50;
 
@@ -32,8 +26,8 @@ class StockRepairController {
         this.jdbc = jdbc;
     }
 
-    @GetMapping("/repairs/holds/{id}")
-    OrderTrace trace(@PathVariable UUID id) {
+    @Override
+    public OrderTrace trace(UUID id) {
         var customer =
                 jdbc.sql(
                                 "select customer_id from stock_hold where order_id = :id and customer_id is not null limit 1")
@@ -52,12 +46,8 @@ class StockRepairController {
         return new OrderTrace(customer.orElse(null), lines, null);
     }
 
-    /// Lists the last orders that have got units of a wine, the newest first.
-    ///
-    /// @param eventId the sale from which they got them; absent for the shelf
-    @GetMapping("/repairs/products/{id}/buyers")
-    List<UUID> buyers(
-            @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID eventId) {
+    @Override
+    public List<UUID> buyers(UUID id, @Nullable UUID saleId) {
         return jdbc.sql(
                         """
                         select order_id from stock_hold
@@ -67,14 +57,14 @@ class StockRepairController {
                         limit :max
                         """)
                 .param("id", id)
-                .param("event", eventId)
+                .param("event", saleId)
                 .param("max", BUYERS_MAX)
                 .query((row, _) -> row.getObject("order_id", UUID.class))
                 .list();
     }
 
-    @PostMapping("/repairs/stock")
-    RestoreStock.Outcome restore(@RequestBody RestoreStock command, @RequestParam boolean preview) {
+    @Override
+    public RestoreStock.Outcome restore(RestoreStock command, boolean preview) {
         return handler.handle(command, preview);
     }
 }

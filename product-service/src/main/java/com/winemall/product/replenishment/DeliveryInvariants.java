@@ -1,6 +1,7 @@
 package com.winemall.product.replenishment;
 
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -11,9 +12,9 @@ class DeliveryInvariants {
     @Bean
     Invariant everyDeliveryIsInTheLedger() {
         return new Invariant(
-                "replenishment: every delivery of the factory is in the ledger once",
+                AuditRule.DELIVERY_IS_IN_LEDGER,
                 """
-                select d.id || ': ' || d.quantity || ' delivered, ledger '
+                select d.product_id, d.id || ': ' || d.quantity || ' delivered, ledger '
                        || coalesce(sum(m.quantity), 0) || ', of ' || d.product_id
                 from factory_delivery d
                 left join stock_movement m
@@ -29,9 +30,9 @@ class DeliveryInvariants {
     @Bean
     Invariant whatIsDeliveredIsWhatDeliveriesSay() {
         return new Invariant(
-                "replenishment: delivered units are the sum of the deliveries",
+                AuditRule.DELIVERIES_ADD_UP,
                 """
-                select r.id || ': delivered ' || r.delivered || ', deliveries '
+                select r.id, r.id || ': delivered ' || r.delivered || ', deliveries '
                        || coalesce(sum(d.quantity), 0)
                 from replenishment r
                 left join factory_delivery d on d.replenishment_id = r.id

@@ -1,5 +1,6 @@
 package com.winemall.product.stock;
 
+import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;

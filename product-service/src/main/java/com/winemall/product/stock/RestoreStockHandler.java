@@ -1,5 +1,6 @@
 package com.winemall.product.stock;
 
+import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ReducedLine;
 import java.time.Clock;

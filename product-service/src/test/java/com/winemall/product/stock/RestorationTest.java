@@ -2,6 +2,7 @@ package com.winemall.product.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;

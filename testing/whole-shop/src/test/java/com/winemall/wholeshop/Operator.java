@@ -234,7 +234,7 @@ final class Operator {
     }
 
     private static String describe(JsonNode finding) {
-        return finding.get("rule").asString() + ": " + finding.get("detail").asString();
+        return finding.get("ruleId").asString() + ": " + finding.get("detail").asString();
     }
 
     JsonNode get(String path) {

@@ -1,10 +1,10 @@
 package com.winemall.user.audit;
 
+import com.winemall.audit.AuditChanges;
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.starter.audit.AuditChanges;
-import com.winemall.starter.audit.AuditFacts;
-import com.winemall.starter.audit.CopyRepair;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.PaidOrderListener;
 import com.winemall.user.member.LeaveHandler;

@@ -1,17 +1,20 @@
 package com.winemall.firstcome.upkeep;
 
-import com.winemall.contracts.LocalizedText;
+import com.winemall.audit.Repair;
+import com.winemall.audit.RepairKind;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.starter.audit.Repair;
+import com.winemall.settings.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Rebuilds a pool about which Redis and PostgreSQL disagree, and opens it again if it was paused
 /// for that reason.
 public class PoolRepair implements Repair {
+
+    private static final Messages TEXTS = Messages.named("pool-repair");
 
     private final JdbcPools rows;
     private final Pools pools;
@@ -36,9 +39,13 @@ public class PoolRepair implements Repair {
     }
 
     @Override
+    public RepairKind kind() {
+        return RepairKind.REBUILD_POOL;
+    }
+
+    @Override
     public List<Plan> plans(Request request) {
-        return request.id().flatMap(rows::find).filter(this::differs).map(this::plan).stream()
-                .toList();
+        return rows.find(request.subject()).filter(this::differs).map(this::plan).stream().toList();
     }
 
     private boolean differs(PoolRow pool) {
@@ -58,39 +65,16 @@ public class PoolRepair implements Repair {
         if (admitted > 0) {
             steps.add(
                     owner.admitsAgainAfterLoss()
-                            ? Step.of(
-                                    "Customers whose admission was lost: "
-                                            + admitted
-                                            + ". They are admitted again as far as there are units, and the others are told.",
-                                    "당첨 기록이 유실된 고객 "
-                                            + admitted
-                                            + "명을 수량이 남아 있는 만큼 다시 당첨 처리하고, 나머지 고객에게는 알립니다.")
-                            : Step.of(
-                                    "Winners whose admission was lost: "
-                                            + admitted
-                                            + ". They are told, and their receipts stay valid.",
-                                    "당첨 기록이 유실된 고객 " + admitted + "명에게 알립니다. 접수증은 계속 유효합니다."));
+                            ? Step.of(TEXTS.inAllLanguages("admittedAgain", admitted))
+                            : Step.of(TEXTS.inAllLanguages("winnersTold", admitted)));
         }
         long waiting = lost.size() - admitted;
         if (waiting > 0) {
-            steps.add(
-                    Step.of(
-                            "Customers who get their place in the queue back: " + waiting + ".",
-                            "고객 " + waiting + "명의 대기 순번을 되돌립니다."));
+            steps.add(Step.of(TEXTS.inAllLanguages("queueRestored", waiting)));
         }
-        steps.add(
-                Step.of(
-                        "Redis gets the counts of the database. New admissions get higher numbers than all that were given.",
-                        "Redis의 수량을 데이터베이스에 맞춥니다. 새 당첨 번호는 지금까지 나간 번호 다음부터 시작합니다."));
-        steps.add(
-                Step.of(
-                        "If it was paused because of the difference, it opens again.",
-                        "이 차이 때문에 멈춰 있었다면 다시 엽니다."));
-        return new Plan(
-                "REBUILD_POOL",
-                new LocalizedText("수량 다시 맞추기", "Rebuild the counts"),
-                steps,
-                () -> rebuild(pool));
+        steps.add(Step.of(TEXTS.inAllLanguages("countsCopied")));
+        steps.add(Step.of(TEXTS.inAllLanguages("reopened")));
+        return new Plan("REBUILD_POOL", TEXTS.inAllLanguages("title"), steps, () -> rebuild(pool));
     }
 
     private void rebuild(PoolRow pool) {

@@ -1,8 +1,9 @@
 package com.winemall.order.backoffice.audit;
 
-import com.winemall.starter.audit.AuditChanges;
-import com.winemall.starter.audit.AuditFacts;
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditChanges;
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -32,7 +33,7 @@ class OrderAudit {
                 "orders",
                 """
                 select id, status, reason, updated_at,
-                       (select sum((line ->> 'quantity')::integer)
+                       (select coalesce(sum((line ->> 'quantity')::integer), 0)
                         from jsonb_array_elements(lines) as line) as units,
                        coupon_code is not null and exists (
                            select from jsonb_array_elements(lines) as line
@@ -65,11 +66,11 @@ class OrderAudit {
     @Bean
     Invariant noOrderIsOverdue() {
         return new Invariant(
-                "every order that is due is handled (grace 10 s)",
+                AuditRule.DUE_ORDER_IS_HANDLED,
                 """
-                select id || ' is ' || status || ', due at ' || due_at
+                select id, id || ' is ' || status || ', due at ' || due_at
                 from customer_order
-                where due_at < now() - interval '10 seconds'
+                where due_at < now() - :grace::interval
                 """);
     }
 
@@ -77,9 +78,10 @@ class OrderAudit {
     @Bean
     Invariant ordersKeepTheirDeliveryCost() {
         return new Invariant(
-                "no order pays more for delivery than it cost when the order was placed",
+                AuditRule.DELIVERY_COST_IS_KEPT,
                 """
-                select id || ' pays ' || delivery_cost || ' instead of ' || agreed_delivery_cost
+                select id,
+                       id || ' pays ' || delivery_cost || ' instead of ' || agreed_delivery_cost
                 from customer_order
                 where delivery_cost > agreed_delivery_cost
                   and (:all or id = any(:ids::uuid[]))
@@ -90,10 +92,10 @@ class OrderAudit {
     @Bean
     Invariant everyWonIsAccountedFor() {
         return new Invariant(
-                "what was paid and not refunded is what the order's remaining bottles cost,"
-                        + " with their delivery",
+                AuditRule.PAYMENT_MATCHES_TOTAL,
                 """
-                select customer_order.id || ' costs ' || customer_order.total || ', paid '
+                select customer_order.id,
+                       customer_order.id || ' costs ' || customer_order.total || ', paid '
                        || payment.amount || ', refunded ' || payment.refunded || ', retained '
                        || coalesce(reduced.retained, 0)
                 from payment
@@ -115,9 +117,10 @@ class OrderAudit {
     @Bean
     Invariant announcedBottlesAreNotRefundedYet() {
         return new Invariant(
-                "no order has fewer bottles than its customer is giving back",
+                AuditRule.WITHDRAWAL_WITHIN_ORDER,
                 """
-                select order_id || ' has ' || kept.units || ' of ' || product_id || ', announced '
+                select order_id,
+                       order_id || ' has ' || kept.units || ' of ' || product_id || ', announced '
                        || announced.units
                 from (select order_id, product_id, sum(quantity) as units
                       from withdrawal
@@ -136,9 +139,9 @@ class OrderAudit {
     @Bean
     Invariant aBoxPaysOneDelivery() {
         return new Invariant(
-                "the orders in a box have one customer, and pay for one delivery",
+                AuditRule.BOX_PAYS_ONE_DELIVERY,
                 """
-                select 'the box of ' || box_id
+                select box_id, 'the box of ' || box_id
                 from customer_order
                 where box_id is not null and (:all or box_id = any(:ids::uuid[]))
                 group by box_id
@@ -149,15 +152,15 @@ class OrderAudit {
     @Bean
     Invariant reductionsAreSettled() {
         return new Invariant(
-                "refunds and returned stock are settled (grace 60 s)",
+                AuditRule.REDUCTION_IS_SETTLED,
 """
-select order_id || ', reduced at ' || requested_at || ': no answer about the stock'
+select order_id, order_id || ', reduced at ' || requested_at || ': no answer about the stock'
 from order_reduction
-where due_at is not null and requested_at < now() - interval '60 seconds'
+where due_at is not null and requested_at < now() - :grace::interval
 union all
-select order_id || ', refund of ' || amount || ': ' || coalesce(error, 'not asked for')
+select order_id, order_id || ', refund of ' || amount || ': ' || coalesce(error, 'not asked for')
 from refund
-where state = 'REQUESTED' and attempt = 1 and since < now() - interval '60 seconds'
+where state = 'REQUESTED' and attempt = 1 and since < now() - :grace::interval
 """);
     }
 }

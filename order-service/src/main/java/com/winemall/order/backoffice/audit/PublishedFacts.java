@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.audit;
 
-import com.winemall.starter.audit.AuditFacts;
+import com.winemall.audit.AuditFacts;
 import com.winemall.tokens.Grade;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -24,7 +24,7 @@ final class OrderEvents {
 
     private OrderEvents() {}
 
-    static OrderEvent placed(Order order, OrderSettings settings) {
+    static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
         var times = settings.timesToPay();
         var reservationWindow =
                 Objects.requireNonNullElse(order.reservationWindow(), times.reservationWindow());

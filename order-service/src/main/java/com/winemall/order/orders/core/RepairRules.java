@@ -23,7 +23,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     }
 
     /// Returns the event from which a saga that is lost can be made again.
-    public OrderEvent placed() {
+    public OrderEvent.OrderPlaced placed() {
         return OrderEvents.placed(order, batch.settings);
     }
 

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.persistence;
 
+import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
-import com.winemall.starter.audit.CopyRepair;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.support.TransactionOperations;

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.persistence;
 
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -12,9 +13,10 @@ class PaymentInvariants {
     @Bean
     Invariant paidOrdersHaveTheirMoney() {
         return new Invariant(
-                "every paid order has a captured payment",
+                AuditRule.PAID_ORDER_IS_CAPTURED,
                 """
-                select customer_order.id || ' is ' || customer_order.status || ', its payment '
+                select customer_order.id,
+                       customer_order.id || ' is ' || customer_order.status || ', its payment '
                        || coalesce(payment.status, 'missing')
                 from customer_order
                 left join payment on order_id = customer_order.id
@@ -27,9 +29,9 @@ class PaymentInvariants {
     @Bean
     Invariant moneyHasAnOrderThatKeepsIt() {
         return new Invariant(
-                "the status of each payment matches the status of its order",
+                AuditRule.PAYMENT_MATCHES_STATUS,
                 """
-                select order_id || ' is ' || customer_order.status || ', its payment '
+                select order_id, order_id || ' is ' || customer_order.status || ', its payment '
                        || payment.status
                 from payment
                 join customer_order on customer_order.id = order_id
@@ -49,9 +51,9 @@ class PaymentInvariants {
     @Bean
     Invariant ordersBeingPaidHaveAPaymentUnderWay() {
         return new Invariant(
-                "every order that is PAYING has a payment under way",
+                AuditRule.PAYING_ORDER_HAS_PAYMENT,
                 """
-                select customer_order.id || ', its payment '
+                select customer_order.id, customer_order.id || ', its payment '
                        || coalesce(payment.status, 'missing')
                 from customer_order
                 left join payment on order_id = customer_order.id

@@ -1,16 +1,15 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CustomerId;
+import com.winemall.audit.Repairs;
+import com.winemall.audit.order.KnownOrder;
+import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.ReducedLine;
 import com.winemall.order.orders.LostOrders;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.Charge;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
@@ -19,29 +18,16 @@ import com.winemall.order.orders.core.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.PaymentProvider.Released;
-import com.winemall.order.orders.core.RepairRules.Keeping;
-import com.winemall.starter.audit.Repairs;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotNull;
-import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// This service's part in the repair of an order, which order-orchestrator leads (ADR 69). The
-/// gateway has no route to it.
 @RestController
-@RequestMapping("/repairs/orders/{id}")
-class OrderRepairController {
+class OrderRepairController implements OrderRepairApi {
 
     private final ProviderLedger ledger;
     private final PaymentProvider provider;
@@ -59,17 +45,17 @@ class OrderRepairController {
         this.lostOrders = lostOrders;
     }
 
-    @GetMapping
-    OrderAndMoney find(@PathVariable UUID id) {
+    @Override
+    public OrderAndMoney find(UUID id) {
         var intent = intentOf(id);
         return new OrderAndMoney(
-                batches.change(new OrderId(id), it -> KnownOrder.of(it, intent)).orElse(null),
+                batches.change(new OrderId(id), it -> known(it, intent)).orElse(null),
                 intent == null ? 0 : intent.atProvider());
     }
 
-    @PostMapping("/keeping")
+    @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void keep(@PathVariable UUID id, @Valid @RequestBody KeepOrder body) {
+    public void keep(UUID id, KeepOrder body) {
         var intent = intentOf(id);
         var isKept =
                 batches.change(
@@ -80,9 +66,9 @@ class OrderRepairController {
         }
     }
 
-    @PostMapping("/end")
+    @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void end(@PathVariable UUID id, @Valid @RequestBody EndOrder body) {
+    public void end(UUID id, EndOrder body) {
         var order = new OrderId(id);
         var intent = intentOf(id);
         var customer = body.customerId();
@@ -128,46 +114,29 @@ class OrderRepairController {
                 "The call to the payment provider failed: " + answer);
     }
 
-    /// @param order absent if this service does not have it
-    /// @param atProvider the money that the provider has reserved, or taken and not refunded, in
-    ///   minor units
-    record OrderAndMoney(@Nullable KnownOrder order, long atProvider) {}
-
-    /// @param sagaVersion of the last outcome that the order has applied
-    /// @param unrecordedRefund in minor units
-    record KnownOrder(
-            OrderEvent placed,
-            OrderStatus status,
-            @Nullable CancelReason reason,
-            List<LineItem> lines,
-            long discount,
-            long sagaVersion,
-            Keeping keeping,
-            long unrecordedRefund) {
-
-        static KnownOrder of(LockedOrder locked, @Nullable Intent intent) {
-            var order = locked.order();
-            var rules = locked.repairs();
-            return new KnownOrder(
-                    rules.placed(),
-                    order.status(),
-                    order.reason(),
-                    order.lines(),
-                    order.bill().discount(),
-                    order.sagaVersion(),
-                    rules.keeping(intent),
-                    intent == null ? 0 : rules.unrecordedRefund(intent));
-        }
+    private static KnownOrder known(LockedOrder locked, @Nullable Intent intent) {
+        var order = locked.order();
+        var rules = locked.repairs();
+        var lines = order.lines();
+        var keeping =
+                switch (rules.keeping(intent)) {
+                    case NOT_POSSIBLE -> KnownOrder.Keeping.NOT_POSSIBLE;
+                    case AS_IT_IS -> KnownOrder.Keeping.AS_IT_IS;
+                    case ACCEPT_PAYMENT -> KnownOrder.Keeping.ACCEPT_PAYMENT;
+                    case RECORD_REFUND -> KnownOrder.Keeping.RECORD_REFUND;
+                };
+        return new KnownOrder(
+                rules.placed(),
+                order.status().hasLeft(),
+                order.reason(),
+                lines.stream()
+                        .map(it -> new ReducedLine(it.productId(), it.quantity(), it.writtenOff()))
+                        .toList(),
+                lines.stream().filter(it -> it.name() != null).map(LineItem::priced).toList(),
+                order.bill().discount(),
+                lines.stream().mapToLong(it -> it.discount() - it.goodwill()).sum(),
+                order.sagaVersion(),
+                keeping,
+                intent == null ? 0 : rules.unrecordedRefund(intent));
     }
-
-    /// @param refunded the units that the stock has taken back, and the order still has
-    record KeepOrder(@NotNull List<OrderLine> refunded, boolean restocked) {}
-
-    /// @param customerId absent if the order is lost, and no service knows its customer
-    /// @param lines of an order that is lost
-    /// @param message for the customer
-    record EndOrder(
-            @Nullable CustomerId customerId,
-            @NotNull List<OrderLine> lines,
-            @NotNull String message) {}
 }

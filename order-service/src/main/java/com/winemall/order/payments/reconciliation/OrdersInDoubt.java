@@ -39,7 +39,7 @@ class OrdersInDoubt {
 
     /// Applies the state of the audit. All other orders are released, and their refunds go on.
     ///
-    /// @param named the subjects of the open findings; those that are no orders are ignored
+    /// @param named the orders that open findings hold; those that do not exist are ignored
     /// @param accepted the orders whose differences from the ledger are acknowledged
     public void replace(Set<OrderId> named, Set<OrderId> accepted) {
         differences.setAcknowledged(accepted);

@@ -1,5 +1,9 @@
 package com.winemall.order.payments.reconciliation;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Comparison;
+import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
@@ -17,8 +21,6 @@ import com.winemall.order.orders.core.PaymentStatus;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.payments.dispute.DisputeHandler;
-import com.winemall.starter.audit.Check;
-import com.winemall.starter.audit.Comparison;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +44,8 @@ import org.springframework.stereotype.Component;
 @Component
 class ProviderLedger implements Comparison {
 
+    private static final AuditRule RULE = AuditRule.PAYMENT_MATCHES_PROVIDER;
+
     /// Bounds how many payments are compared at once.
     private static final Duration SLICE = Duration.ofMinutes(10);
 
@@ -50,7 +54,7 @@ class ProviderLedger implements Comparison {
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
     /// More recent changes may be visible on one side only.
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final Duration GRACE = RULE.grace();
 
     /// Picks the later of two entries of one payment. Money only moves from reserved to taken to
     /// returned, so the later entry is the one that is further along.
@@ -58,9 +62,6 @@ class ProviderLedger implements Comparison {
             BinaryOperator.maxBy(
                     Comparator.comparing(LedgerEntry::money)
                             .thenComparingLong(LedgerEntry::refunded));
-
-    static final String SENTENCE =
-            "payments match the payment provider's ledger (grace " + GRACE.toSeconds() + " s)";
 
     private final PaymentProvider provider;
     private final Payments payments;
@@ -98,11 +99,12 @@ class ProviderLedger implements Comparison {
         try {
             var found = reconcile(settings.auditWindow());
             return Check.of(
-                    SENTENCE,
-                    found.stream().map(PaymentDifference::toString).toList(),
-                    found.size());
+                    RULE,
+                    found.stream()
+                            .map(it -> new Violation(it.orderId().value(), it.toString()))
+                            .toList());
         } catch (LedgerUnavailable e) {
-            return new Check(SENTENCE, false, "could not be asked: " + e.getMessage());
+            return Check.notRun(RULE, "could not be asked: " + e.getMessage());
         }
     }
 

@@ -1,9 +1,9 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.starter.audit.CopyRepair;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;

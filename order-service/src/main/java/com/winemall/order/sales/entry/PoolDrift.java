@@ -1,10 +1,12 @@
 package com.winemall.order.sales.entry;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Comparison;
+import com.winemall.audit.Violation;
 import com.winemall.firstcome.upkeep.PoolAudit;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.order.sales.Sales;
-import com.winemall.starter.audit.Check;
-import com.winemall.starter.audit.Comparison;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
@@ -12,8 +14,7 @@ import org.springframework.stereotype.Component;
 @Component
 class PoolDrift implements Comparison {
 
-    private static final String NAME =
-            "Redis and PostgreSQL agree on the units of every open event";
+    private static final AuditRule RULE = AuditRule.RELEASE_MATCHES_REDIS;
 
     private final Sales sales;
     private final PoolAudits audits;
@@ -30,11 +31,11 @@ class PoolDrift implements Comparison {
                     sales.withOpenPools().stream()
                             .flatMap(release -> audits.audit(release.id().value()).stream())
                             .filter(audit -> audit.drift() != 0)
-                            .map(PoolDrift::text)
+                            .map(audit -> new Violation(audit.poolId(), text(audit)))
                             .toList();
-            return Check.of(NAME, drifting, drifting.size());
+            return Check.of(RULE, drifting);
         } catch (DataAccessException e) {
-            return new Check(NAME, false, "cannot be checked: " + e.getMessage());
+            return Check.notRun(RULE, "cannot be checked: " + e.getMessage());
         }
     }
 

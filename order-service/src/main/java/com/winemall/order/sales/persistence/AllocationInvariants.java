@@ -1,6 +1,7 @@
 package com.winemall.order.sales.persistence;
 
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -23,10 +24,10 @@ class AllocationInvariants {
     @Bean
     Invariant allocationsPromiseNoMoreThanTheyHave() {
         return new Invariant(
-                "no allocation has promised or sold more units than it has",
+                AuditRule.ALLOCATION_WITHIN_QUANTITY,
                 DRAWN
                         + """
-                        select id || ' has ' || quantity || ', its list ' || listed
+                        select id, id || ' has ' || quantity || ', its list ' || listed
                                || ', given by hand ' || given || ', its orders ' || ordered
                         from sale as allocation
                         cross join lateral (
@@ -48,11 +49,11 @@ class AllocationInvariants {
     @Bean
     Invariant noCustomerHasMoreThanShareAndWish() {
         return new Invariant(
-                "no customer has taken more of an allocation than the share, or got more than the"
-                        + " wish",
+                AuditRule.ALLOCATION_WITHIN_SHARES,
                 DRAWN
                         + """
-                        select allocation_id || ': ' || customer_id || ' has ' || action || ' '
+                        select allocation_id,
+                               allocation_id || ': ' || customer_id || ' has ' || action || ' '
                                || sum(drawn.quantity)
                         from drawn
                         left join allocation_share share using (allocation_id, customer_id)
@@ -67,12 +68,13 @@ class AllocationInvariants {
     @Bean
     Invariant theLogOfAnAllocationIsComplete() {
         return new Invariant(
-                "the log of an allocation has every order of it",
+                AuditRule.ALLOCATION_LOG_IS_COMPLETE,
                 """
-                select sale_order.id || ' of ' || sale_id || ' is not in the log'
+                select sale_order.id, sale_order.id || ' of ' || sale_id || ' is not in the log'
                 from sale_order join sale on sale.id = sale_id
                 where kind = 'ALLOCATION'
-                  and (:all or sale_id = any(:ids::uuid[]))
+                  and (:all or sale_id = any(:ids::uuid[])
+                               or sale_order.id = any(:ids::uuid[]))
                   and not exists (select from allocation_log
                                   where order_id = sale_order.id and allocation_id = sale_id
                                     and customer_id = sale_order.customer_id)

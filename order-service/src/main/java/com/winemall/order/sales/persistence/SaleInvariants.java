@@ -1,6 +1,7 @@
 package com.winemall.order.sales.persistence;
 
-import com.winemall.starter.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -12,9 +13,10 @@ class SaleInvariants {
     @Bean
     Invariant eventsAdmitNoMoreThanTheyHave() {
         return new Invariant(
-                "no event has admitted more units than it has, and its counter matches its admissions",
+                AuditRule.ADMISSIONS_ARE_COUNTED,
                 """
-                select pool.pool_id || ' has ' || pool.quantity || ', counts ' || pool.taken
+                select pool.pool_id,
+                       pool.pool_id || ' has ' || pool.quantity || ', counts ' || pool.taken
                        || ', its admissions have ' || coalesce(sum(place.quantity - given_back), 0)
                 from pool
                 left join place
@@ -29,9 +31,9 @@ class SaleInvariants {
     @Bean
     Invariant poolsHaveTheUnitsOfTheirEvents() {
         return new Invariant(
-                "every event admits as many units as it was allotted",
+                AuditRule.RELEASE_MATCHES_POOL,
                 """
-                select id || ' has ' || sale.quantity || ', its pool ' || pool.quantity
+                select id, id || ' has ' || sale.quantity || ', its pool ' || pool.quantity
                 from sale
                 join pool on pool.pool_id = sale.id
                 where pool.quantity <> sale.quantity
@@ -41,12 +43,12 @@ class SaleInvariants {
     @Bean
     Invariant cancellationsGoOnToTheirEnd() {
         return new Invariant(
-                "an event that was called off has no order left to send (grace 60 s)",
+                AuditRule.CANCELLED_SALE_HAS_NO_ORDER,
                 """
-                select id || ': its next step was due at ' || cancellation_due_at from sale
-                where cancellation_due_at < now() - interval '60 seconds'
+                select id, id || ': its next step was due at ' || cancellation_due_at from sale
+                where cancellation_due_at < now() - :grace::interval
                 union all
-                select sale.id || ': ' || sale_order.id || ' is ' || sale_order.status
+                select sale.id, sale.id || ': ' || sale_order.id || ' is ' || sale_order.status
                 from sale
                 cross join lateral (select id from sale_order where sale_id = sale.id
                                     union select order_id from wish where sale_id = sale.id) as own
@@ -60,11 +62,12 @@ class SaleInvariants {
     @Bean
     Invariant noSaleIsForgotten() {
         return new Invariant(
-                "every sale that is due is handled (grace 10 s)",
+                AuditRule.DUE_SALE_IS_HANDLED,
                 """
-                select id || ' is ' || status || ', due at ' || coalesce(due_at::text, 'no time')
+                select id,
+                       id || ' is ' || status || ', due at ' || coalesce(due_at::text, 'no time')
                 from sale
-                where due_at < now() - interval '10 seconds'
+                where due_at < now() - :grace::interval
                    or due_at is null and status not in ('CLOSING', 'KEPT', 'CLOSED')
                 """);
     }
@@ -72,9 +75,10 @@ class SaleInvariants {
     @Bean
     Invariant noCustomerHasMoreOfAnEventThanAllowed() {
         return new Invariant(
-                "no customer has two live entries in an event, or more units of it than allowed",
+                AuditRule.ENTRIES_WITHIN_LIMIT,
                 """
-                select place.pool_id || ': ' || place.person || ' has ' || count(*) || ' entries, '
+                select place.pool_id,
+                       place.pool_id || ': ' || place.person || ' has ' || count(*) || ' entries, '
                        || sum(place.quantity) || ' units'
                 from place
                 join pool on pool.pool_id = place.pool_id
@@ -89,9 +93,10 @@ class SaleInvariants {
     @Bean
     Invariant entriesAreOrders() {
         return new Invariant(
-                "every admission to an event has an order, and their statuses match",
+                AuditRule.ADMISSION_MATCHES_ORDER,
                 """
-                select coalesce(place.reference, ordered.id) || ' is '
+                select coalesce(place.reference, ordered.id),
+                       coalesce(place.reference, ordered.id) || ' is '
                        || coalesce(ordered.status, 'no order') || ', its admission '
                        || coalesce(place.state, 'missing')
                 from (select reference, state from place

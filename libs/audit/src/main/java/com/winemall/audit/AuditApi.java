@@ -1,0 +1,45 @@
+package com.winemall.audit;
+
+import com.winemall.starter.calls.ReadTimeout;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+
+/// A service's part of the shop's audit, on its own port: the gateway has no route to it.
+@ReadTimeout(seconds = 45)
+public interface AuditApi {
+
+    int PAGE_SIZE_MAX = 5_000;
+
+    /// Runs the service's [Invariant]s and [Comparison]s.
+    ///
+    /// @param since checks only what has changed since then; without it, everything is checked
+    /// @param suspects are checked even if they have not changed
+    @GetExchange("/audit/checks")
+    List<Check> checks(
+            @RequestParam(required = false) @Nullable Instant since,
+            @RequestParam(required = false) @Nullable IdList suspects);
+
+    /// Returns the ids of the service's [AuditChanges].
+    @GetExchange("/audit/changes")
+    Set<UUID> changes(@RequestParam Instant since);
+
+    /// Returns a page of the [AuditFacts] with this name.
+    ///
+    /// @param ids returns only the facts about these; without any, all facts are returned
+    /// @param after the last id of the page before
+    @GetExchange("/audit/{name}")
+    List<Map<String, @Nullable Object>> facts(
+            @PathVariable String name,
+            @RequestParam(required = false) @Nullable IdList ids,
+            @RequestParam(defaultValue = "00000000-0000-0000-0000-000000000000") UUID after,
+            @RequestParam(defaultValue = "5000") @Min(1) @Max(PAGE_SIZE_MAX) int limit);
+}

@@ -1,0 +1,9 @@
+package com.winemall.audit;
+
+/// Rows that the audit of the whole shop compares with those of other services, page by page. A
+/// bean of this type is served under `/audit/{name}`.
+///
+/// @param query returns at most `:limit` rows whose id is greater than `:after`, ordered by that
+///   id; each column becomes a JSON field, `order_id` becomes `orderId`. Unless `:all` is true, it
+///   returns only the rows with one of the `:ids`
+public record AuditFacts(String name, String query) {}

@@ -1,0 +1,170 @@
+package com.winemall.audit;
+
+import static com.winemall.audit.AuditRule.Consequence.HOLD;
+import static com.winemall.audit.AuditRule.Consequence.NO_HOLD;
+import static com.winemall.audit.RepairKind.MEND_COPY;
+import static com.winemall.audit.RepairKind.PUBLISH_OUTCOME;
+import static com.winemall.audit.RepairKind.REBUILD_POOL;
+import static com.winemall.audit.RepairKind.REPEAT_ALLOTMENT;
+import static com.winemall.audit.RepairKind.SETTLE_ORDER;
+import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
+import static com.winemall.audit.SubjectKind.CAMPAIGN;
+import static com.winemall.audit.SubjectKind.MAIL;
+import static com.winemall.audit.SubjectKind.MEMBER;
+import static com.winemall.audit.SubjectKind.ORDER;
+import static com.winemall.audit.SubjectKind.REPLENISHMENT;
+import static com.winemall.audit.SubjectKind.SALE;
+import static com.winemall.audit.SubjectKind.SERVICE;
+import static com.winemall.audit.SubjectKind.WINE;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.Messages;
+import java.time.Duration;
+import java.util.Set;
+
+/// All rules of the audit. Each says what its violations are about, whether they put an order on
+/// hold, its grace period in seconds, and its repairs (ADR 69).
+///
+/// The name of a constant is the rule's id in findings, metrics and the HTTP API. Its sentence is
+/// in `messages/audit-rules.properties`, and is only ever shown.
+public enum AuditRule {
+    // The stock, checked by product-service.
+    ON_HAND_MATCHES_LEDGER(WINE, NO_HOLD, 0),
+    HELD_MATCHES_HOLDS(WINE, NO_HOLD, 0),
+    ALLOTMENT_ADDS_UP(SALE, NO_HOLD, 0),
+    WRITE_OFF_IS_IN_LEDGER(SALE, NO_HOLD, 0),
+    ORDER_DRAWS_FROM_ALLOTMENT(ORDER, HOLD, 0, SETTLE_ORDER),
+    EARMARK_COMES_FIRST(SALE, NO_HOLD, 0),
+    HELD_WITHIN_ON_HAND(WINE, NO_HOLD, 0),
+    SOLD_WITHIN_RECEIVED(WINE, NO_HOLD, 0),
+    SOLD_MATCHES_COMMITTED(WINE, NO_HOLD, 0),
+    QUEUE_IS_COUNTED(WINE, NO_HOLD, 0),
+    DELIVERY_IS_IN_LEDGER(WINE, NO_HOLD, 0),
+    DELIVERIES_ADD_UP(REPLENISHMENT, NO_HOLD, 0),
+
+    // Orders and payments, checked by order-service.
+    DUE_ORDER_IS_HANDLED(ORDER, HOLD, 10, SETTLE_ORDER),
+    DELIVERY_COST_IS_KEPT(ORDER, HOLD, 0, SETTLE_ORDER),
+    PAYMENT_MATCHES_TOTAL(ORDER, HOLD, 0, SETTLE_ORDER),
+    WITHDRAWAL_WITHIN_ORDER(ORDER, HOLD, 0, SETTLE_ORDER),
+    BOX_PAYS_ONE_DELIVERY(ORDER, HOLD, 0, SETTLE_ORDER),
+    REDUCTION_IS_SETTLED(ORDER, HOLD, 60, SETTLE_ORDER),
+    PAID_ORDER_IS_CAPTURED(ORDER, HOLD, 0, SETTLE_ORDER),
+    PAYMENT_MATCHES_STATUS(ORDER, HOLD, 0, SETTLE_ORDER),
+    PAYING_ORDER_HAS_PAYMENT(ORDER, HOLD, 0, SETTLE_ORDER),
+    PAYMENT_MATCHES_PROVIDER(ORDER, HOLD, 10, SETTLE_ORDER),
+
+    // Sales, checked by order-service.
+    DUE_SALE_IS_HANDLED(SALE, NO_HOLD, 10),
+    CANCELLED_SALE_HAS_NO_ORDER(SALE, NO_HOLD, 60),
+    ADMISSIONS_ARE_COUNTED(SALE, NO_HOLD, 0, REBUILD_POOL),
+    RELEASE_MATCHES_POOL(SALE, NO_HOLD, 0, REBUILD_POOL),
+    RELEASE_MATCHES_REDIS(SALE, NO_HOLD, 0, REBUILD_POOL),
+    ENTRIES_WITHIN_LIMIT(SALE, NO_HOLD, 0),
+    ADMISSION_MATCHES_ORDER(ORDER, HOLD, 0, SETTLE_ORDER),
+    ALLOCATION_WITHIN_QUANTITY(SALE, NO_HOLD, 0),
+    ALLOCATION_WITHIN_SHARES(SALE, NO_HOLD, 0),
+    ALLOCATION_LOG_IS_COMPLETE(ORDER, HOLD, 0, SETTLE_ORDER),
+
+    // Coupons, checked by coupon-service.
+    COUPON_HAS_ONE_ORDER(ORDER, HOLD, 0, SETTLE_ORDER),
+    USED_COUPON_IS_ASSIGNED(ORDER, HOLD, 0, SETTLE_ORDER),
+    COUPONS_WITHIN_ISSUED(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
+    ONE_COUPON_PER_CUSTOMER(CAMPAIGN, NO_HOLD, 0),
+    CAMPAIGN_MATCHES_POOL(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
+    COUPONS_ARE_COUNTED(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
+    CAMPAIGN_MATCHES_REDIS(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
+    CLAIM_HAS_COUPON(CAMPAIGN, NO_HOLD, 0),
+
+    // Mails, checked by notification-service.
+    MAIL_IS_SENT_ONCE(MAIL, NO_HOLD, 0),
+    MAIL_LEASE_ENDS(MAIL, NO_HOLD, 10),
+    KNOWN_ADDRESS_IS_USED(MAIL, NO_HOLD, 10),
+    FAILED_MAIL_HAS_REASON(MAIL, NO_HOLD, 0),
+    DELETED_ACCOUNT_HAS_NO_ADDRESS(MEMBER, NO_HOLD, 0),
+    ANNOUNCEMENT_BEGINS(ANNOUNCEMENT, NO_HOLD, 300),
+
+    // What several services know about one order or sale, compared by order-orchestrator.
+    ORDER_MATCHES_SAGA(ORDER, HOLD, 10, SETTLE_ORDER),
+    PLACED_ORDER_HAS_SAGA(ORDER, HOLD, 0, SETTLE_ORDER),
+    ENDED_ORDER_HAS_NO_STOCK(ORDER, HOLD, 10, SETTLE_ORDER),
+    PAYABLE_ORDER_HAS_STOCK(ORDER, HOLD, 10, SETTLE_ORDER),
+    PAID_ORDER_HAS_STOCK(ORDER, HOLD, 10, SETTLE_ORDER),
+    COMMITTED_STOCK_IS_PAID(ORDER, HOLD, 10, SETTLE_ORDER),
+    ORDER_MATCHES_HOLD(ORDER, HOLD, 10, SETTLE_ORDER),
+    ENDED_ORDER_HAS_NO_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
+    PAID_ORDER_HAS_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
+    OUTCOME_HAS_MAIL(ORDER, NO_HOLD, 10, PUBLISH_OUTCOME, MEND_COPY),
+    MAILED_ORDER_EXISTS(ORDER, HOLD, 10, SETTLE_ORDER),
+    SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
+
+    // What a service knows only from events, compared by order-orchestrator.
+    MEMBER_IS_COPIED(MEMBER, NO_HOLD, 10, MEND_COPY),
+    ADDRESS_HAS_MEMBER(MEMBER, NO_HOLD, 10, MEND_COPY),
+    DELETION_IS_COPIED(MEMBER, NO_HOLD, 10, MEND_COPY),
+    PROGRESS_HAS_MAIL(ORDER, NO_HOLD, 10, MEND_COPY),
+    SHARE_HAS_OFFER(SALE, NO_HOLD, 10, MEND_COPY),
+    LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, MEND_COPY),
+    PACK_SIZE_IS_COPIED(WINE, NO_HOLD, 10, MEND_COPY),
+    /// An order that has lost the record of its shipment would be sent a second time.
+    SHIPMENT_IS_COPIED(ORDER, HOLD, 10, MEND_COPY),
+
+    // Reported only while they are broken, in the place of a service's own rules.
+    USER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
+    PRODUCT_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
+    ORDER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
+    COUPON_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
+    NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0);
+
+    private static final Messages TEXTS = Messages.named("audit-rules");
+
+    private final SubjectKind subjectKind;
+    private final Consequence consequence;
+    private final Duration grace;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The set cannot be changed.
+    private final Set<RepairKind> repairs;
+
+    AuditRule(
+            SubjectKind subjectKind,
+            Consequence consequence,
+            int graceSeconds,
+            RepairKind... repairs) {
+        this.subjectKind = subjectKind;
+        this.consequence = consequence;
+        this.grace = Duration.ofSeconds(graceSeconds);
+        this.repairs = Set.of(repairs);
+    }
+
+    public SubjectKind subjectKind() {
+        return subjectKind;
+    }
+
+    /// Whether an open finding keeps its order from being sent and refunded.
+    public boolean holdsOrder() {
+        return consequence == HOLD;
+    }
+
+    /// How long a difference may last before it is a violation.
+    public Duration grace() {
+        return grace;
+    }
+
+    public Set<RepairKind> repairs() {
+        return repairs;
+    }
+
+    /// Returns the rule as operators read it, with its grace period.
+    public LocalizedText title() {
+        var sentence = TEXTS.inAllLanguages(name());
+        return grace.isZero()
+                ? sentence
+                : TEXTS.inAllLanguages("withGrace", sentence, grace.toSeconds());
+    }
+
+    enum Consequence {
+        /// The bottles or the money of the order are in doubt.
+        HOLD,
+        NO_HOLD
+    }
+}

@@ -1,0 +1,10 @@
+package com.winemall.audit;
+
+/// Checks a rule on the service's own tables. The audit runs all beans of this type.
+///
+/// @param violations a query that returns one row for each [Violation], with its subject and its
+///   detail. It must ignore what is still being processed, and gets the rule's grace period as
+///   `:grace::interval`. A query that would read more as the years pass restricts itself with
+///   `(:all or id = any(:ids::uuid[]))` to what has changed ([AuditChanges]). It has to find a
+///   violation whenever `:ids` has its subject, because the finding is resolved otherwise
+public record Invariant(AuditRule rule, String violations) {}

@@ -1,0 +1,31 @@
+package com.winemall.audit;
+
+import com.winemall.starter.calls.ReadTimeout;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// A service's repairs, on its own port. order-orchestrator calls it with the operator's token.
+@ReadTimeout(seconds = 20)
+public interface RepairApi {
+
+    @PostExchange("/repairs/previews")
+    List<Repairs.Preview> preview(@Valid @RequestBody NamedFinding finding);
+
+    /// Runs the plan that a preview has shown. Answers 409 if there is no such plan any more.
+    @PostExchange("/repairs/runs/{name}/{version}")
+    void run(
+            @PathVariable String name,
+            @PathVariable String version,
+            @Valid @RequestBody NamedFinding finding);
+
+    /// Runs the [CopyRepair] with this name.
+    @PostExchange("/repairs/copies/{name}")
+    void mend(@PathVariable String name, @Valid @RequestBody CopyRepair.Gap gap);
+
+    record NamedFinding(@NotNull AuditRule rule, @NotNull UUID subject) {}
+}

@@ -1,0 +1,58 @@
+package com.winemall.audit;
+
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class RepairController implements RepairApi {
+
+    private final ObjectProvider<CopyRepair> copies;
+    private final Repairs repairs;
+
+    RepairController(ObjectProvider<CopyRepair> copies, Repairs repairs) {
+        this.copies = copies;
+        this.repairs = repairs;
+    }
+
+    @Override
+    public List<Repairs.Preview> preview(NamedFinding finding) {
+
+        return repairs.preview(request(finding));
+    }
+
+    @Override
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    public void run(String name, String version, NamedFinding finding) {
+
+        if (!repairs.run(request(finding), name, version)) {
+            throw Repairs.outdated();
+        }
+    }
+
+    @Override
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    public void mend(String name, CopyRepair.Gap gap) {
+        copies.stream()
+                .filter(repair -> repair.name().equals(name))
+                .findAny()
+                .orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "There is no repair named " + name))
+                .action()
+                .accept(gap);
+    }
+
+    private static Repair.Request request(NamedFinding finding) {
+        return new Repair.Request(
+                finding.rule(),
+                finding.subject(),
+                Caller.current().nameAndId(),
+                Caller.currentAuthorization());
+    }
+}

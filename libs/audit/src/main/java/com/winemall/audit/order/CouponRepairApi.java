@@ -1,0 +1,30 @@
+package com.winemall.audit.order;
+
+import com.winemall.contracts.CouponCode;
+import com.winemall.starter.calls.ReadTimeout;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// coupon-service's part in the repair of an order.
+@ReadTimeout(seconds = 45)
+public interface CouponRepairApi {
+
+    @GetExchange("/repairs/redemptions/{id}")
+    OrderTrace trace(@PathVariable UUID id);
+
+    /// Stores a redemption that was lost. The coupon need not be valid any more.
+    ///
+    /// @param preview whether to store nothing
+    /// @return false if the order has a redemption, or the coupon is unknown or used by another
+    ///   order
+    @PostExchange("/repairs/redemptions/{id}")
+    boolean redeem(
+            @PathVariable UUID id, @RequestBody LostRedemption body, @RequestParam boolean preview);
+
+    /// @param discount in minor units
+    record LostRedemption(CouponCode couponCode, long discount) {}
+}

@@ -1,0 +1,52 @@
+package com.winemall.audit.order;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// An order as order-service has it. Amounts are in minor units.
+///
+/// @param placed has the present quantities, of which some may be 0
+/// @param hasLeft whether it was sent or collected
+/// @param reason why it has ended; null if it has not
+/// @param pricedLines empty until its stock is reserved
+/// @param couponDiscount the part of the discount that is the coupon's
+/// @param sagaVersion of the last outcome that it has applied
+/// @param unrecordedRefund what the provider has refunded and the shop has no record of
+public record KnownOrder(
+        OrderPlaced placed,
+        boolean hasLeft,
+        @Nullable CancelReason reason,
+        List<ReducedLine> unitsLeft,
+        List<PricedLine> pricedLines,
+        long discount,
+        long couponDiscount,
+        long sagaVersion,
+        Keeping keeping,
+        long unrecordedRefund) {
+
+    public OrderId id() {
+        return placed.orderId();
+    }
+
+    public List<OrderLine> writtenOff() {
+        return unitsLeft.stream()
+                .filter(it -> it.writtenOff() > 0)
+                .map(it -> new OrderLine(it.productId(), it.writtenOff()))
+                .toList();
+    }
+
+    /// What it takes to go on with it as a paid order, judged by the provider's record of its
+    /// money.
+    public enum Keeping {
+        NOT_POSSIBLE,
+        AS_IT_IS,
+        ACCEPT_PAYMENT,
+        RECORD_REFUND
+    }
+}

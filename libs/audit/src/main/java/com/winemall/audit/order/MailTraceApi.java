@@ -1,0 +1,14 @@
+package com.winemall.audit.order;
+
+import com.winemall.starter.calls.ReadTimeout;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.service.annotation.GetExchange;
+
+/// notification-service knows which customer has got mails about an order.
+@ReadTimeout(seconds = 45)
+public interface MailTraceApi {
+
+    @GetExchange("/repairs/mails/{id}")
+    OrderTrace trace(@PathVariable UUID id);
+}

@@ -1,0 +1,15 @@
+package com.winemall.audit.order;
+
+import com.winemall.starter.calls.ReadTimeout;
+import jakarta.validation.Valid;
+import java.util.List;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// notification-service writes the mails of lost events.
+@ReadTimeout(seconds = 45)
+public interface MissingMailApi {
+
+    @PostExchange("/repairs/order-mails")
+    void write(@RequestBody List<@Valid RestatedEvent> events);
+}

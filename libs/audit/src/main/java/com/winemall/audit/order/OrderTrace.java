@@ -1,0 +1,16 @@
+package com.winemall.audit.order;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderLine;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a service still knows about an order that order-service may have lost.
+///
+/// @param lines empty if the service does not know them
+/// @param couponCode of a coupon that the order uses
+public record OrderTrace(
+        @Nullable CustomerId customerId, List<OrderLine> lines, @Nullable String couponCode) {
+
+    public static final OrderTrace NONE = new OrderTrace(null, List.of(), null);
+}

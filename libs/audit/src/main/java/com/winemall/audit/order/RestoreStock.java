@@ -1,0 +1,43 @@
+package com.winemall.audit.order;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.SaleId;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the stock agree with a paid order, after one of the two has lost a transaction.
+///
+/// @param eventId the sale whose allotment the order draws from
+/// @param lines what the order has
+/// @param displaced orders that give up their units of the wines that this order lacks. The caller
+///   cancels them afterwards
+public record RestoreStock(
+        OrderId orderId,
+        CustomerId customerId,
+        @Nullable SaleId eventId,
+        List<ReducedLine> lines,
+        Set<OrderId> displaced) {
+
+    /// Nothing may be stored unless [#isComplete].
+    ///
+    /// @param sold the units that have left the stock for the order now
+    /// @param takenBack the units that the stock still counted as the order's
+    /// @param missing the units that are not free
+    /// @param givenUp the units that the stock has taken back already, although the order has them
+    /// @param restocked whether those are for sale again
+    public record Outcome(
+            List<OrderLine> sold,
+            List<OrderLine> takenBack,
+            List<OrderLine> missing,
+            List<OrderLine> givenUp,
+            boolean restocked) {
+
+        public boolean isComplete() {
+            return missing.isEmpty();
+        }
+    }
+}

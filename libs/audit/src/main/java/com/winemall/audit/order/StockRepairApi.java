@@ -1,0 +1,29 @@
+package com.winemall.audit.order;
+
+import com.winemall.starter.calls.ReadTimeout;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// product-service's part in the repair of an order.
+@ReadTimeout(seconds = 45)
+public interface StockRepairApi {
+
+    @GetExchange("/repairs/holds/{id}")
+    OrderTrace trace(@PathVariable UUID id);
+
+    /// Lists the last orders that have got units of a wine, the newest first.
+    ///
+    /// @param saleId the sale from which they got them; absent for the shelf
+    @GetExchange("/repairs/products/{id}/buyers")
+    List<UUID> buyers(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID saleId);
+
+    /// @param preview whether to store nothing
+    @PostExchange("/repairs/stock")
+    RestoreStock.Outcome restore(@RequestBody RestoreStock command, @RequestParam boolean preview);
+}

@@ -1,0 +1,8 @@
+package com.winemall.orchestrator.audit;
+
+import com.winemall.starter.calls.ShopService;
+
+/// A list that a service offers to the audit, ordered by id.
+///
+/// @param name of the service's `AuditFacts`
+record FactList(ShopService service, String name) {}

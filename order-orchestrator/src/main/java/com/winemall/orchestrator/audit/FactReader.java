@@ -1,0 +1,35 @@
+package com.winemall.orchestrator.audit;
+
+import com.winemall.audit.AuditApi;
+import com.winemall.starter.calls.ServiceClients;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.web.client.RestClientException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads the lists of other services with the token of one audit.
+final class FactReader {
+
+    private final ServiceClients clients;
+    private final String authorization;
+
+    FactReader(ServiceClients clients, String authorization) {
+        this.clients = clients;
+        this.authorization = authorization;
+    }
+
+    /// Returns the next selected rows after an id, or none at the end of the list.
+    ///
+    /// @throws RestClientException if the service does not answer, or its rows are not of this type
+    <T> List<T> page(FactList list, Selection selection, UUID after, Class<? extends T> type) {
+        var api = clients.withToken(AuditApi.class, list.service(), authorization);
+        try {
+            return selection.page(api, list.name(), after).stream()
+                    .<T>map(row -> JsonMapper.shared().convertValue(row, type))
+                    .toList();
+        } catch (JacksonException e) {
+            throw new RestClientException("the rows of " + list + " cannot be read", e);
+        }
+    }
+}

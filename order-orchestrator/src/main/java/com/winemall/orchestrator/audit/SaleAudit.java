@@ -1,0 +1,110 @@
+package com.winemall.orchestrator.audit;
+
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
+import com.winemall.starter.calls.ShopService;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.client.RestClientException;
+
+/// Compares sales with the units that product-service keeps for them.
+///
+/// A sale changes its status before it sends a command, and again after the reply. So the audit
+/// needs no grace period: it only checks sales that are the same before and after the stock is
+/// read.
+final class SaleAudit {
+
+    private static final AuditRule RULE = AuditRule.SALE_HAS_ITS_UNITS;
+    private static final UUID BEFORE_ALL = new UUID(0, 0);
+
+    private final FactReader reader;
+    private final Selection selection;
+
+    SaleAudit(FactReader reader, Selection selection) {
+        this.reader = reader;
+        this.selection = selection;
+    }
+
+    Check check() {
+        try {
+            var before = sales();
+            var units = read(ShopService.PRODUCTS, "event-units", Units.class, Units::eventId);
+            var after = sales();
+            var problems =
+                    before.values().stream()
+                            .filter(sale -> sale.equals(after.get(sale.eventId())))
+                            .filter(sale -> !agree(sale, units.get(sale.eventId())))
+                            .map(sale ->
+                                    new Violation(
+                                            sale.eventId(),
+                                            describe(sale, units.get(sale.eventId()))))
+                            .sorted(Comparator.comparing(Violation::subject, Selection.AS_POSTGRES))
+                            .toList();
+            return Check.of(RULE, problems);
+        } catch (RestClientException e) {
+            return Check.notRun(RULE, ShopAudit.reason(e));
+        }
+    }
+
+    /// The stock may have more units than the sale knows of, because the message that announces
+    /// them may still be on its way.
+    private static boolean agree(Sale sale, @Nullable Units units) {
+        var own = units != null && units.productId().equals(sale.productId()) ? units : null;
+        return switch (sale.status()) {
+            case "SCHEDULED" ->
+                    sale.available() == null
+                            || sale.available() <= (own == null ? 0 : own.earmarked());
+            case "OPEN", "CLOSING", "SETTLED" -> own != null && own.allotted() >= sale.quantity();
+            case "CLOSED" -> units == null;
+            default -> true;
+        };
+    }
+
+    private static String describe(Sale sale, @Nullable Units units) {
+        var kept =
+                units == null
+                        ? "none"
+                        : "%d allotted and %d earmarked units of wine %s"
+                                .formatted(units.allotted(), units.earmarked(), units.productId());
+        return "%s is %s with %d units of wine %s, and the stock keeps %s for it"
+                .formatted(sale.eventId(), sale.status(), sale.quantity(), sale.productId(), kept);
+    }
+
+    private Map<UUID, Sale> sales() {
+        return read(ShopService.ORDERS, "sale-events", Sale.class, Sale::eventId);
+    }
+
+    private <T> Map<UUID, T> read(
+            ShopService service, String list, Class<T> type, Function<T, UUID> id) {
+        Map<UUID, T> all = new HashMap<>();
+        var after = BEFORE_ALL;
+        while (true) {
+            List<T> page = reader.page(new FactList(service, list), selection, after, type);
+            if (page.isEmpty()) {
+                return all;
+            }
+            for (var row : page) {
+                after = id.apply(row);
+                all.put(after, row);
+            }
+        }
+    }
+
+    /// @param available the earmarked units that product-service has reported to the sale
+    /// @param requests how often the sale has asked for units
+    record Sale(
+            UUID eventId,
+            UUID productId,
+            String status,
+            int quantity,
+            @Nullable Integer available,
+            int requests) {}
+
+    record Units(UUID eventId, UUID productId, int allotted, int earmarked) {}
+}
