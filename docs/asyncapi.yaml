@@ -2770,7 +2770,7 @@ components:
           - subtotal
           - discount
           - total
-          - servedFromLine
+          - servedFromQueue
           - paymentDueAt
         properties:
           orderId:
@@ -2800,7 +2800,7 @@ components:
             type: integer
             format: int64
             description: "amount to pay in minor units: subtotal - discount + delivery cost"
-          servedFromLine:
+          servedFromQueue:
             type: boolean
           paymentDueAt:
             type: string
@@ -2836,7 +2836,7 @@ components:
             subtotal: 989000
             discount: 50000
             total: 939000
-            servedFromLine: false
+            servedFromQueue: false
             paymentDueAt: "2026-01-02T03:30:00Z"
         - name: bare
           payload:
@@ -2855,7 +2855,7 @@ components:
             subtotal: 989000
             discount: 0
             total: 989000
-            servedFromLine: true
+            servedFromQueue: true
             paymentDueAt: "2026-01-02T03:30:00Z"
         - name: minimum
           payload:
@@ -2875,7 +2875,7 @@ components:
             subtotal: 989000
             discount: 50000
             total: 939000
-            servedFromLine: false
+            servedFromQueue: false
             paymentDueAt: "2026-01-02T03:30:00Z"
             couponMinimum: 300000
     OrderAwaitingStock:

@@ -21,6 +21,15 @@
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.winemall</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>

@@ -251,7 +251,7 @@ final class OrderMails {
                 new Amount(completed.discount()),
                 new Amount(completed.total()),
                 completed.paymentDueAt(),
-                completed.servedFromLine() ? true : null,
+                completed.servedFromQueue() ? true : null,
                 null);
     }
 

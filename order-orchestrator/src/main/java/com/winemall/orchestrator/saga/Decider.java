@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
 /// Decides what a message does to a saga: the new state, the commands and outcomes to send, the log
@@ -61,14 +62,19 @@ import org.springframework.stereotype.Component;
 public final class Decider {
 
     private final Map<Integer, SagaDefinition> definitions;
+    private final int newestVersion;
     private final SagaTimes times;
     private final ChargeSettings charges;
 
+    @Autowired
     public Decider(SagaTimes times, ChargeSettings charges) {
+        this(new PlaceOrderSaga(times).definitions(), times, charges);
+    }
+
+    Decider(List<SagaDefinition> definitions, SagaTimes times, ChargeSettings charges) {
+        this.newestVersion = definitions.getLast().version();
         this.definitions =
-                new PlaceOrderSaga(times)
-                        .definitions().stream()
-                                .collect(toMap(SagaDefinition::version, Function.identity()));
+                definitions.stream().collect(toMap(SagaDefinition::version, Function.identity()));
         this.times = times;
         this.charges = charges;
     }
@@ -77,7 +83,7 @@ public final class Decider {
     public Decision start(OrderPlaced order, Instant now) {
         var saga =
                 new Saga(
-                        PlaceOrderSaga.versionFor(order),
+                        newestVersion,
                         order,
                         SagaState.ORDER_PENDING,
                         List.of(),

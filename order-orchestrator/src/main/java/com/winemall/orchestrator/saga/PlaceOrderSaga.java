@@ -42,30 +42,16 @@ public final class PlaceOrderSaga {
         this.times = times;
     }
 
-    /// All versions that running sagas may have been started with. Version 2 adds the first step.
+    /// All versions that stored sagas may have been started with. New sagas get the last one.
     public List<SagaDefinition> definitions() {
-        var stages = stages();
-        return List.of(definition(1, stages.subList(1, stages.size())), definition(2, stages));
-    }
-
-    /// Chooses version 2 only for orders that need its extra step. During a rolling update, older
-    /// instances handle new orders too, and they only know version 1.
-    static int versionFor(OrderPlaced order) {
-        return mayWaitWithCoupon(order) ? 2 : 1;
+        var canceled = new Milestone(SagaState.ORDER_CANCELED, PlaceOrderSaga::canceled);
+        return List.of(new SagaDefinition("place-order", 1, stages(), canceled));
     }
 
     /// Whether the order has a coupon and may wait for stock. Its coupon is checked first, so that
     /// a wrong coupon is refused at once and not after days of waiting.
     private static boolean mayWaitWithCoupon(OrderPlaced order) {
         return order.couponCode() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE;
-    }
-
-    private static SagaDefinition definition(int version, List<Stage> stages) {
-        return new SagaDefinition(
-                "place-order",
-                version,
-                stages,
-                new Milestone(SagaState.ORDER_CANCELED, PlaceOrderSaga::canceled));
     }
 
     /// Stock comes first because it runs out. The coupon comes second because its discount depends

@@ -82,7 +82,7 @@ public record Saga(
     /// Whether the customer had to wait for the units, either in the product's queue or in the
     /// queue of a sale. The wait in a sale's queue ends before the order is placed.
     public boolean isServedFromQueue() {
-        return (reservation != null && reservation.fromLine())
+        return (reservation != null && reservation.fromQueue())
                 || (order.eventId() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE);
     }
 
@@ -127,8 +127,8 @@ public record Saga(
     /// The units that product-service holds for the order.
     ///
     /// @param heldUntil when the hold expires
-    /// @param fromLine whether the order waited in the product's queue
-    public record Reservation(List<PricedLine> lines, Instant heldUntil, boolean fromLine) {
+    /// @param fromQueue whether the order waited in the product's queue
+    public record Reservation(List<PricedLine> lines, Instant heldUntil, boolean fromQueue) {
 
         public Reservation {
             lines = List.copyOf(lines);

@@ -232,7 +232,7 @@ final class Transition {
     /// order-service gave the customer more time to pay.
     void extend(Instant nextPaymentDueAt, Instant heldUntil) {
         var held = Objects.requireNonNull(reservation);
-        reservation = new Reservation(held.lines(), heldUntil, held.fromLine());
+        reservation = new Reservation(held.lines(), heldUntil, held.fromQueue());
         paymentDueAt = nextPaymentDueAt;
         dueAt = publishedBy(heldUntil);
     }

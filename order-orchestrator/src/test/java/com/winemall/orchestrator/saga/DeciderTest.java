@@ -62,6 +62,7 @@ import com.winemall.orchestrator.saga.SagaMessage.Timeout;
 import com.winemall.orchestrator.saga.Stage.Milestone;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -267,7 +268,7 @@ class DeciderTest {
                 reply(waiting, served(order, now.plus(TIMES.holdFor(order.reservationWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
-        assertThat(completed.servedFromLine()).isTrue();
+        assertThat(completed.servedFromQueue()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.reservationWindow()));
     }
 
@@ -281,7 +282,7 @@ class DeciderTest {
                         reserved(order, now.plus(TIMES.holdFor(order.reservationWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
-        assertThat(completed.servedFromLine()).isTrue();
+        assertThat(completed.servedFromQueue()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.reservationWindow()));
     }
 
@@ -362,13 +363,6 @@ class DeciderTest {
         // The refused coupon needs no compensation.
         assertThat(only(event(decision.saga(), cancelRequest(order))))
                 .isInstanceOf(ReleaseStock.class);
-    }
-
-    @Test
-    void only_orders_with_the_coupon_check_need_the_new_definition() {
-        assertThat(started(anOrderWithCoupon()).definitionVersion()).isEqualTo(1);
-        assertThat(started(anOrderThatWaits()).definitionVersion()).isEqualTo(1);
-        assertThat(started(anOrderThatWaitsWithCoupon()).definitionVersion()).isEqualTo(2);
     }
 
     @Test
@@ -948,6 +942,28 @@ class DeciderTest {
     }
 
     // The definition.
+
+    @Test
+    void a_saga_keeps_its_steps_when_a_newer_definition_has_another_one() {
+        var present = new PlaceOrderSaga(TIMES).definitions().getLast();
+        List<Stage> stages = new ArrayList<>(present.stages());
+        stages.add(
+                stages.indexOf(present.step("check-stock")) + 1,
+                step("wrap", Step.Kind.COMPENSATABLE));
+        var newer =
+                new SagaDefinition(
+                        present.name(), present.version() + 1, stages, present.canceled());
+        var updated = new Decider(List.of(present, newer), TIMES, new ChargeSettings(100));
+        var order = anOrder();
+        var stock = new ReplyReceived(reserved(order, now.plus(HOLD)));
+
+        var running = updated.decide(started(order), stock, now).saga();
+        var fresh = updated.decide(updated.start(order, now).saga(), stock, now).saga();
+
+        assertThat(running.state()).isEqualTo(SagaState.ORDER_COMPLETED);
+        assertThat(fresh.definitionVersion()).isEqualTo(newer.version());
+        assertThat(fresh.startedSteps()).containsExactly("check-stock", "wrap");
+    }
 
     @Test
     void the_saga_has_these_steps_in_order() {

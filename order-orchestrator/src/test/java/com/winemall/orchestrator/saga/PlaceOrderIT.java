@@ -271,7 +271,7 @@ class PlaceOrderIT {
                                 1,
                                 order.waitUntil(),
                                 null));
-        assertThat(completed.servedFromLine()).isTrue();
+        assertThat(completed.servedFromQueue()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(RESERVATION_WINDOW));
     }
 

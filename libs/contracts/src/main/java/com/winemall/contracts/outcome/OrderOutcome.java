@@ -50,7 +50,7 @@ public sealed interface OrderOutcome extends Message {
             long subtotal,
             long discount,
             long total,
-            boolean servedFromLine,
+            boolean servedFromQueue,
             Instant paymentDueAt,
             @Nullable Long couponMinimum)
             implements OrderOutcome {

@@ -76,7 +76,7 @@ class JdbcSagaQueries implements SagaQueries {
                 > 0
              or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].nameKo')::text), :text)
                 > 0
-             or strpos(lower(data -> 'ending' ->> 'note'), :text) > 0)
+             or strpos(lower(data -> 'cancellation' ->> 'note'), :text) > 0)
             """;
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");

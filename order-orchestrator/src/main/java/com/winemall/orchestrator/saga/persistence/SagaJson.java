@@ -55,7 +55,7 @@ class SagaJson {
                 row.getInt("definition_version"),
                 read(row.getString("order_placed"), OrderPlaced.class),
                 SagaState.valueOf(row.getString("state")),
-                data.reached(),
+                data.startedSteps(),
                 data.pending(),
                 instantOrNull(row, "due_at"),
                 data.answered(),
@@ -63,22 +63,21 @@ class SagaJson {
                 data.discount(),
                 data.couponMinimum(),
                 data.paymentDueAt(),
-                data.ending(),
+                data.cancellation(),
                 row.getBoolean("paused"),
                 row.getLong("order_version"),
                 row.getLong("version"));
     }
 
-    /// The JSON in the column `data`. The fields cannot be renamed, because stored sagas use these
-    /// names.
+    /// The JSON in the column `data`. Some queries name its fields, too.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     private record Data(
-            List<String> reached,
+            List<String> startedSteps,
             @Nullable Pending pending,
             @Nullable CommandId answered,
             @Nullable Reservation reservation,
             long discount,
             @Nullable Long couponMinimum,
             @Nullable Instant paymentDueAt,
-            @Nullable Cancellation ending) {}
+            @Nullable Cancellation cancellation) {}
 }
