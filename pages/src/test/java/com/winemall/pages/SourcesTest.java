@@ -65,7 +65,7 @@ class SourcesTest {
     void sources_have_no_type_errors() throws Exception {
         assumeTrue(hasPackages, "Install npm to check the types");
 
-        assertThat(run("node_modules/typescript/lib/tsc.js", "--pretty", "false")).isEmpty();
+        assertThat(run("node_modules/.bin/tsc", "--pretty", "false")).isEmpty();
     }
 
     @Test
