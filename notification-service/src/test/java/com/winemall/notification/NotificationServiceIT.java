@@ -32,6 +32,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.Parcel;
+import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
@@ -72,6 +73,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -256,8 +258,26 @@ class NotificationServiceIT {
     @Test
     void each_correction_of_a_shipment_is_a_mail_once() {
         USERS.send(registered("Jane", "en"));
-        var first = new OrderShipped(order, 6, customer, "CJ", "KP-1", DUE, null, null, null);
-        var corrected = new OrderShipped(order, 7, customer, "CJ", "KP-2", DUE, true, null, null);
+        var first =
+                new OrderShipped(
+                        order,
+                        6,
+                        customer,
+                        "CJ",
+                        DUE,
+                        false,
+                        List.of(new Parcel("KP-1", null)),
+                        List.of());
+        var corrected =
+                new OrderShipped(
+                        order,
+                        7,
+                        customer,
+                        "CJ",
+                        DUE,
+                        true,
+                        List.of(new Parcel("KP-2", null)),
+                        List.of());
 
         for (var event : List.of(first, first, corrected, corrected)) {
             ORDERS.send(event);
@@ -276,7 +296,7 @@ class NotificationServiceIT {
         var parcels =
                 List.of(new Parcel("1", "https://carrier.test/?a=b&n=1"), new Parcel("2", null));
 
-        ORDERS.send(new OrderShipped(order, 6, customer, "CJ", "1", DUE, null, parcels, null));
+        ORDERS.send(new OrderShipped(order, 6, customer, "CJ", DUE, false, parcels, List.of()));
 
         var mail = awaitMail();
         assertThat(mail.text())
@@ -289,7 +309,7 @@ class NotificationServiceIT {
     @Test
     void each_change_of_the_address_is_a_mail_once() {
         USERS.send(registered("Jane", "en"));
-        var own = new AddressChanged(order, 6, customer, false, DUE, null);
+        var own = new AddressChanged(order, 6, customer, false, DUE, "1 Sejong-daero, Seoul 04524");
 
         List.of(own, own, new AddressChanged(order, 7, customer, true, DUE, "2 Sejong-daero"))
                 .forEach(ORDERS::send);
@@ -310,7 +330,7 @@ class NotificationServiceIT {
         var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         ORDERS.send(
                 new OrderReady(
-                        order, 6, customer, "012345", text, text, text, collectBy, DUE, null));
+                        order, 6, customer, "012345", text, text, text, collectBy, DUE, false));
         assertThat(awaitMail().text()).contains("Pick-up code: 012345");
         assertThat(awaitListed(order, "PENDING").get("kind").asString())
                 .isEqualTo("PICKUP_REMINDER");
@@ -331,13 +351,13 @@ class NotificationServiceIT {
         var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         ORDERS.send(
                 new OrderReady(
-                        order, 6, customer, "111111", text, text, text, collectBy, DUE, null));
+                        order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
         awaitMail();
 
         ORDERS.send(new OrderEvent.ReadinessWithdrawn(order, 7, customer, DUE));
         ORDERS.send(
                 new OrderReady(
-                        order, 8, customer, "222222", text, text, text, collectBy, DUE, null));
+                        order, 8, customer, "222222", text, text, text, collectBy, DUE, false));
 
         await().until(() -> SES.mailsTo(address).size() == 3);
         assertThat(SES.mailsTo(address))
@@ -382,7 +402,7 @@ class NotificationServiceIT {
         var later = Instant.parse("2036-03-05T05:05:00Z");
         ORDERS.send(
                 new OrderReady(
-                        order, 6, customer, "012345", text, text, text, collectBy, DUE, null));
+                        order, 6, customer, "012345", text, text, text, collectBy, DUE, false));
         awaitMail();
 
         ORDERS.send(
@@ -422,8 +442,12 @@ class NotificationServiceIT {
         setRecipients("[\"no address\"]").isBadRequest();
         setRecipients("[\"%s\",\"%s\"]".formatted(cellar, "Cellar-" + address)).isOk();
 
-        var paid = new OrderEvent.OrderPaid(order, 5, customer, 2, 170_000, Instant.now(), null);
-        var paidBefore = new OrderEvent.OrderPaid(newOrder(), 5, customer, 1, 1_000, DUE, null);
+        var paid =
+                new OrderEvent.OrderPaid(
+                        order, 5, customer, 2, 170_000, Instant.now(), purchase(2, 170_000));
+        var paidBefore =
+                new OrderEvent.OrderPaid(
+                        newOrder(), 5, customer, 1, 1_000, DUE, purchase(1, 1_000));
 
         ORDERS.send(paid);
         ORDERS.send(paid);
@@ -431,7 +455,8 @@ class NotificationServiceIT {
         await().until(() -> !SES.mailsTo(cellar).isEmpty() && SES.mailsTo(address).size() == 2);
         setRecipients("[]").isOk();
         ORDERS.send(
-                new OrderEvent.OrderPaid(newOrder(), 5, customer, 1, 1_000, Instant.now(), null));
+                new OrderEvent.OrderPaid(
+                        newOrder(), 5, customer, 1, 1_000, Instant.now(), purchase(1, 1_000)));
         await().until(() -> SES.mailsTo(address).size() == 3);
 
         assertThat(SES.mailsTo(cellar).getFirst().text()).contains(order.number());
@@ -776,13 +801,46 @@ class NotificationServiceIT {
                         null));
         QUEUES.send(
                 new QueueEvent.AllocationOffered(
-                        event, customer, 2, "Spring", 3, 29_000, end, now, null, null, null, null));
+                        event,
+                        customer,
+                        2,
+                        "Spring",
+                        3,
+                        29_000,
+                        end,
+                        now,
+                        null,
+                        null,
+                        new ProductId(new UUID(0, 1)),
+                        null));
         QUEUES.send(
                 new QueueEvent.AllocationOffered(
-                        event, customer, 2, "Spring", 3, 29_000, end, now, null, null, null, null));
+                        event,
+                        customer,
+                        2,
+                        "Spring",
+                        3,
+                        29_000,
+                        end,
+                        now,
+                        null,
+                        null,
+                        new ProductId(new UUID(0, 1)),
+                        null));
         QUEUES.send(
                 new QueueEvent.AllocationOffered(
-                        event, customer, 3, "Spring", 0, 29_000, end, now, null, null, null, null));
+                        event,
+                        customer,
+                        3,
+                        "Spring",
+                        0,
+                        29_000,
+                        end,
+                        now,
+                        null,
+                        null,
+                        new ProductId(new UUID(0, 1)),
+                        null));
         QUEUES.send(
                 new QueueEvent.AllocationEnding(
                         event, customer, 4, "Spring", 1, 29_000, end, now, null, null));
@@ -1193,5 +1251,10 @@ class NotificationServiceIT {
 
     private static ProductId newProduct() {
         return new ProductId(UuidCreator.getTimeOrderedEpoch());
+    }
+
+    private static Purchase purchase(int units, long total) {
+        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -128,7 +128,7 @@ public final class OtherServices implements AutoCloseable {
                 clock.instant(),
                 null,
                 null,
-                null);
+                "Asia/Seoul");
     }
 
     /// Sends the events and replies that bring the saga to this state.

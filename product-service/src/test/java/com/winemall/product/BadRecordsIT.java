@@ -10,6 +10,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.test.BadRecords;
@@ -65,11 +66,10 @@ class BadRecordsIT {
                                 5,
                                 new CustomerId(UUID.randomUUID()),
                                 "CJ",
-                                "1",
                                 Instant.now(),
-                                null,
-                                null,
-                                null),
+                                false,
+                                List.of(new Parcel("1", null)),
+                                List.of()),
                         Topics.PRODUCT_COMMANDS.name(),
                         releasing(anOrder(), wines.add(1)),
                         Topics.PRODUCT_REPLENISHMENTS.name(),

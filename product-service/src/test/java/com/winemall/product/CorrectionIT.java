@@ -16,6 +16,7 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
@@ -277,7 +278,16 @@ class CorrectionIT {
 
         var customer = new CustomerId(UUID.randomUUID());
         var now = Instant.now();
-        var shipment = new OrderShipped(shipped, 5, customer, "CJ", "1", now, null, null, null);
+        var shipment =
+                new OrderShipped(
+                        shipped,
+                        5,
+                        customer,
+                        "CJ",
+                        now,
+                        false,
+                        List.of(new Parcel("1", null)),
+                        List.of());
         orders.send(shipment);
         orders.send(new OrderCollected(collected, 6, customer, now));
         await().untilAsserted(() -> assertThat(openOrders(wine)).isEmpty());

@@ -93,7 +93,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /// Samples of every message type, which the golden files contain as JSON. Ids and numbers in one
 /// message differ, so that a test notices fields that were confused.
@@ -211,7 +210,7 @@ final class Samples {
                         AT,
                         null,
                         null,
-                        null));
+                        "Asia/Seoul"));
         add(
                 Topics.ORDER_EVENTS,
                 "agreed-price",
@@ -229,7 +228,7 @@ final class Samples {
                         AT,
                         null,
                         null,
-                        null));
+                        "Asia/Seoul"));
         add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentAuthorized(ORDER, 4, AT));
         add(
@@ -257,7 +256,7 @@ final class Samples {
                                 null,
                                 "1 Sejong-daero, Seoul 04524",
                                 null)));
-        add(Topics.ORDER_EVENTS, "bare", paid(null));
+
         add(Topics.ORDER_EVENTS, new PaymentTimedOut(ORDER, 4, LATER));
         add(
                 Topics.ORDER_EVENTS,
@@ -280,7 +279,7 @@ final class Samples {
                         850_000,
                         AT,
                         null,
-                        null));
+                        false));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -292,14 +291,13 @@ final class Samples {
                         6,
                         CUSTOMER,
                         "CJ Logistics",
-                        "5812-0034-7719",
                         AT,
                         true,
                         List.of(
                                 new Parcel(
                                         "5812-0034-7719", "https://carrier.example/581200347719"),
                                 new Parcel("5812-0034-7720", null)),
-                        null));
+                        PRICED_LINES));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -308,15 +306,13 @@ final class Samples {
                         6,
                         CUSTOMER,
                         "CJ Logistics",
-                        "5812-0034-7719",
                         AT,
-                        null,
-                        null,
-                        null));
-        add(Topics.ORDER_EVENTS, new AddressChanged(ORDER, 6, CUSTOMER, true, AT, null));
+                        false,
+                        List.of(new Parcel("5812-0034-7719", null)),
+                        PRICED_LINES));
+
         add(
                 Topics.ORDER_EVENTS,
-                "address",
                 new AddressChanged(ORDER, 6, CUSTOMER, true, AT, "1 Sejong-daero, Seoul 04524"));
         add(
                 Topics.ORDER_EVENTS,
@@ -330,12 +326,12 @@ final class Samples {
                         1_200_000,
                         AT,
                         null,
-                        null));
+                        false));
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
                 new AllocationOffered(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6, null, null));
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6, MARGAUX, null));
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
@@ -371,12 +367,23 @@ final class Samples {
                         new LocalizedText("매일 10시부터 20시까지", "daily from 10 to 20"),
                         AT,
                         AT,
-                        null));
+                        false));
         add(Topics.ORDER_EVENTS, new OrderCollected(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderRefunded(
-                        ORDER, 8, CUSTOMER, 939_000, AT, null, null, null, null, null, null, null));
+                        ORDER,
+                        8,
+                        CUSTOMER,
+                        939_000,
+                        AT,
+                        null,
+                        null,
+                        false,
+                        PRICED_LINES,
+                        List.of(),
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "settled",
@@ -389,8 +396,8 @@ final class Samples {
                         "Bank transfer",
                         "We are sorry about the cork",
                         true,
-                        null,
-                        null,
+                        PRICED_LINES,
+                        List.of(),
                         null,
                         null));
         add(
@@ -416,7 +423,8 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 new AllocationOffered(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null, null, null));
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null, MARGAUX,
+                        null));
         add(
                 Topics.ORDER_QUEUES,
                 new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null));
@@ -504,7 +512,7 @@ final class Samples {
         add(Topics.ORDER_REPLIES, new HoldNotExtended(EXTENSION, ORDER));
     }
 
-    private static OrderPaid paid(@Nullable Purchase purchase) {
+    private static OrderPaid paid(Purchase purchase) {
         return new OrderPaid(ORDER, 5, CUSTOMER, 3, 939_000, AT, purchase);
     }
 
@@ -550,7 +558,7 @@ final class Samples {
         add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, EVENT, null, 2));
         add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, EVENT, 12, 2, "Dropped"));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, EVENT, 12, 0, null));
-        add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER, null));
+        add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER, false));
 
         add(
                 Topics.ORCHESTRATOR_REPLIES,
@@ -637,7 +645,8 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "titled",
                 new AllocationOffered(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, TITLE, null, null, null));
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, TITLE, null, MARGAUX,
+                        null));
         add(
                 Topics.ORDER_QUEUES,
                 "described",
@@ -724,10 +733,9 @@ final class Samples {
                         6,
                         CUSTOMER,
                         "CJ Logistics",
-                        "5812-0034-7719",
                         AT,
-                        null,
-                        null,
+                        false,
+                        List.of(new Parcel("5812-0034-7719", null)),
                         List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 2, TITLE.ko()))));
         add(
                 Topics.ORDER_EVENTS,
@@ -740,7 +748,7 @@ final class Samples {
                         AT,
                         null,
                         null,
-                        null,
+                        false,
                         List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 2, TITLE.ko())),
                         List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 1, TITLE.ko())),
                         null,
@@ -785,7 +793,17 @@ final class Samples {
                 Topics.ORDER_EVENTS,
                 "less",
                 new OrderRefunded(
-                        ORDER, 8, CUSTOMER, 939_000, AT, null, null, null, null, null, 45_000L,
+                        ORDER,
+                        8,
+                        CUSTOMER,
+                        939_000,
+                        AT,
+                        null,
+                        null,
+                        false,
+                        PRICED_LINES,
+                        List.of(),
+                        45_000L,
                         3_000L));
         add(
                 Topics.ORDER_EVENTS,

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /// Mails to a customer about the delivery, the pick-up or the return of a paid order.
 public sealed interface FulfilmentMail extends MailContent.AboutOrder {
 
-    /// @param corrected true if an earlier mail had the wrong carrier or number; else absent
+    /// @param corrected whether an earlier mail had the wrong carrier or number
     /// @param parcels absent in mails of the version before
     /// @param lines absent in mails of the version before
     record OrderShipped(
             OrderId orderId,
             String carrier,
             String trackingNumber,
-            @Nullable Boolean corrected,
+            boolean corrected,
             @Nullable List<Parcel> parcels,
             @Nullable List<Line> lines)
             implements FulfilmentMail {
@@ -41,7 +41,7 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
 
     /// @param code shown by the customer to collect the order
     /// @param reminder true in the second mail about it; else absent
-    /// @param extended true if an earlier mail had an earlier deadline; else absent
+    /// @param extended whether an earlier mail had an earlier deadline
     record OrderReady(
             OrderId orderId,
             String code,
@@ -50,7 +50,7 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
             LocalizedText storeHours,
             Instant collectBy,
             @Nullable Boolean reminder,
-            @Nullable Boolean extended)
+            boolean extended)
             implements FulfilmentMail {
 
         @Override

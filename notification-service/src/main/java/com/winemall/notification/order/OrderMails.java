@@ -69,8 +69,8 @@ final class OrderMails {
                                     new Amount(it.amount()),
                                     it.settlement(),
                                     it.message(),
-                                    linesIfKnown(it.removed()),
-                                    linesIfKnown(it.kept()),
+                                    lines(it.removed()),
+                                    lines(it.kept()),
                                     amountIfAny(it.repriced()),
                                     amountIfAny(it.deduction())));
             case OrderEvent.OrderShipped it ->
@@ -82,7 +82,7 @@ final class OrderMails {
                                     it.trackingNumber(),
                                     it.corrected(),
                                     it.parcels(),
-                                    linesIfKnown(it.lines())));
+                                    lines(it.lines())));
             case OrderEvent.AddressChanged it ->
                     new ToCustomer(
                             it.customerId(),
@@ -139,14 +139,12 @@ final class OrderMails {
     static MailContent newOrder(OrderEvent.OrderPaid paid) {
         var purchase = paid.purchase();
         var total = new Amount(paid.total());
-        return purchase == null
-                ? new StaffMail.NewOrder(paid.orderId(), total, List.of(), null, false)
-                : new StaffMail.NewOrder(
-                        paid.orderId(),
-                        total,
-                        lines(purchase.lines()),
-                        purchase.storeName(),
-                        purchase.toAddress());
+        return new StaffMail.NewOrder(
+                paid.orderId(),
+                total,
+                lines(purchase.lines()),
+                purchase.storeName(),
+                purchase.toAddress());
     }
 
     /// Null if mail programs could turn a part into a link: customers type the address themselves,
@@ -255,18 +253,16 @@ final class OrderMails {
                 null);
     }
 
-    private static OrderMail.OrderPaid.@Nullable Contract contract(@Nullable Purchase purchase) {
-        return purchase == null
-                ? null
-                : new OrderMail.OrderPaid.Contract(
-                        lines(purchase.lines()),
-                        new Amount(purchase.discount()),
-                        purchase.storeName(),
-                        purchase.storeAddress(),
-                        purchase.toAddress(),
-                        purchase.termsVersion(),
-                        withoutLink(purchase.deliveryAddress()),
-                        purchase.replaces());
+    private static OrderMail.OrderPaid.Contract contract(Purchase purchase) {
+        return new OrderMail.OrderPaid.Contract(
+                lines(purchase.lines()),
+                new Amount(purchase.discount()),
+                purchase.storeName(),
+                purchase.storeAddress(),
+                purchase.toAddress(),
+                purchase.termsVersion(),
+                withoutLink(purchase.deliveryAddress()),
+                purchase.replaces());
     }
 
     private static List<Line> lines(List<PricedLine> lines) {
@@ -284,10 +280,6 @@ final class OrderMails {
 
     private static @Nullable Amount amountIfAny(@Nullable Long units) {
         return units == null ? null : new Amount(units);
-    }
-
-    private static @Nullable List<Line> linesIfKnown(@Nullable List<PricedLine> lines) {
-        return lines == null ? null : lines(lines);
     }
 
     private static MailContent ended(

@@ -77,7 +77,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         mails.extendPayments(only(OrderEvent.PaymentExtended.class, events));
         mails.extendPickups(
                 only(OrderEvent.OrderReady.class, events).stream()
-                        .filter(it -> it.extended() != null)
+                        .filter(OrderEvent.OrderReady::extended)
                         .toList());
     }
 

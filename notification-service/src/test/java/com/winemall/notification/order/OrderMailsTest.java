@@ -18,6 +18,7 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -161,7 +162,10 @@ class OrderMailsTest {
 
     @Test
     void paid_refunded_and_shipped_orders_are_mails_and_other_events_are_none() {
-        assertThat(OrderMails.mailOf(new OrderPaid(order, 4, customer, 3, 90_000, NOW, null)))
+        assertThat(
+                        OrderMails.mailOf(
+                                new OrderPaid(
+                                        order, 4, customer, 3, 90_000, NOW, purchase(3, 90_000))))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
@@ -169,8 +173,8 @@ class OrderMailsTest {
         assertThat(
                         OrderMails.mailOf(
                                 new OrderRefunded(
-                                        order, 6, customer, 90_000, NOW, null, null, null, null,
-                                        null, null, null)))
+                                        order, 6, customer, 90_000, NOW, null, null, false,
+                                        List.of(), List.of(), null, null)))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
@@ -186,12 +190,19 @@ class OrderMailsTest {
         assertThat(
                         OrderMails.mailOf(
                                 new OrderShipped(
-                                        order, 5, customer, "CJ", "12-34", NOW, null, null, null)))
+                                        order,
+                                        5,
+                                        customer,
+                                        "CJ",
+                                        NOW,
+                                        false,
+                                        List.of(new Parcel("12-34", null)),
+                                        List.of())))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
                                 new FulfilmentMail.OrderShipped(
-                                        order, "CJ", "12-34", null, null, null)));
+                                        order, "CJ", "12-34", false, null, null)));
         assertThat(OrderMails.mailOf(new OrderDelivered(order, 7, customer, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentAuthorized(order, 3, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentTimedOut(order, 3, NOW))).isNull();
@@ -230,5 +241,10 @@ class OrderMailsTest {
     private OrderCanceled canceled(
             CancelReason reason, List<Shortage> shortages, CouponProblem problem, String note) {
         return new OrderCanceled(order, 3, customer, reason, shortages, problem, note, NOW);
+    }
+
+    private static Purchase purchase(int units, long total) {
+        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -22,6 +22,8 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.order.Parcel;
+import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -632,13 +634,23 @@ class RestockServiceIT {
         var order = newOrder();
         var now = Instant.now();
 
-        ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, null));
-        ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, null));
-        ORDERS.send(new OrderShipped(order, 6, jane, "CJ", "12-34", now, null, null, null));
+        ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, purchase(2, 170_000)));
+        ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, purchase(2, 170_000)));
+        ORDERS.send(
+                new OrderShipped(
+                        order,
+                        6,
+                        jane,
+                        "CJ",
+                        now,
+                        false,
+                        List.of(new Parcel("12-34", null)),
+                        List.of()));
         ORDERS.send(new OrderDelivered(order, 7, jane, now));
         ORDERS.send(
                 new OrderRefunded(
-                        order, 8, jane, 170_000, now, null, null, null, null, null, null, null));
+                        order, 8, jane, 170_000, now, null, null, false, List.of(), List.of(), null,
+                        null));
 
         awaitMails(jane, "ORDER_REFUNDED", 1);
         awaitMails(jane, "ORDER_SHIPPED", 1);
@@ -753,7 +765,7 @@ class RestockServiceIT {
         }
         await().until(() -> mails(jane, "PAYMENT_REMINDER") == 4);
 
-        ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), null));
+        ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), purchase(2, 170_000)));
         ORDERS.send(new PaymentAuthorized(authorized, 4, Instant.now()));
         ORDERS.send(
                 new OrderCancelRequested(
@@ -777,7 +789,7 @@ class RestockServiceIT {
         register(jane, "en");
         var paid = newOrder();
         var authorized = newOrder();
-        ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), null));
+        ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), purchase(2, 170_000)));
         ORDERS.send(new PaymentAuthorized(authorized, 4, Instant.now()));
         await().until(() ->
                 jdbc.sql("select count(*) from settled_cause where cause in (:causes)")
@@ -1049,5 +1061,10 @@ class RestockServiceIT {
 
     private static CustomerId newCustomer() {
         return new CustomerId(UuidCreator.getTimeOrderedEpoch());
+    }
+
+    private static Purchase purchase(int units, long total) {
+        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

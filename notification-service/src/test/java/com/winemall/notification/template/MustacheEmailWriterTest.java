@@ -473,7 +473,7 @@ class MustacheEmailWriterTest {
                 new OrderMail.OrderRefunded(
                         ORDER, new Amount(170_000), null, null, null, null, null, null);
         var shipped =
-                new FulfilmentMail.OrderShipped(ORDER, "CJ <대한통운>", "1234-5678", null, null, null);
+                new FulfilmentMail.OrderShipped(ORDER, "CJ <대한통운>", "1234-5678", false, null, null);
 
         assertThat(write(paid, HANEUL).text()).contains("수량: 12병\n결제 금액: 170,000원\n");
         assertThat(write(paid, JANE).text()).contains("Bottles: 12\nAmount paid: ₩170,000\n");
@@ -631,10 +631,10 @@ class MustacheEmailWriterTest {
         var hours = LocalizedText.of("daily 10:00-20:00", "매일 10시-20시");
         var ready =
                 new FulfilmentMail.OrderReady(
-                        ORDER, "012345", name, address, hours, DUE, null, null);
+                        ORDER, "012345", name, address, hours, DUE, null, false);
         var reminder =
                 new FulfilmentMail.OrderReady(
-                        ORDER, "012345", name, address, hours, DUE, true, null);
+                        ORDER, "012345", name, address, hours, DUE, true, false);
 
         for (var facts : List.of(ready, reminder)) {
             assertThat(write(facts, JANE).text())
@@ -872,7 +872,7 @@ class MustacheEmailWriterTest {
         var lines = List.of(new Line(title.en(), price, 2, title.ko(), null));
         var contents =
                 List.of(
-                        new FulfilmentMail.OrderShipped(ORDER, "CJ", "1", null, null, lines),
+                        new FulfilmentMail.OrderShipped(ORDER, "CJ", "1", false, null, lines),
                         new OrderMail.OrderRefunded(
                                 ORDER, price, null, null, lines, List.of(), null, null),
                         new OrderMail.OrderRefunded(

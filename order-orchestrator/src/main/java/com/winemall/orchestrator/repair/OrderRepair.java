@@ -253,7 +253,7 @@ class OrderRepair implements Repair {
                             now,
                             null,
                             null,
-                            null);
+                            "UTC");
         }
     }
 

@@ -6,6 +6,7 @@ import static com.winemall.orchestrator.saga.Step.Kind.PIVOT;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -86,8 +87,9 @@ public final class PlaceOrderSaga {
                 order.lines(),
                 order.whenOutOfStock(),
                 order.eventId(),
-                times.holdFor(saga.longest(order.paymentWindow())),
-                times.holdFor(saga.longest(order.reservationWindow())),
+                // The start of a window is not known yet, so quiet hours may extend it.
+                times.holdFor(QuietHours.longest(order.paymentWindow())),
+                times.holdFor(QuietHours.longest(order.reservationWindow())),
                 order.waitUntil());
     }
 

@@ -92,15 +92,7 @@ public record Saga(
 
     /// The payment deadline if the window begins now.
     Instant paymentDeadline(Instant now) {
-        return order.zone() == null
-                ? now.plus(paymentWindow())
-                : QuietHours.deadline(now, paymentWindow(), ZoneId.of(order.zone()));
-    }
-
-    /// Returns how long the window can last if quiet hours extend it. The maximum is needed because
-    /// the start of the window is not known until the stock is held.
-    Duration longest(Duration window) {
-        return order.zone() == null ? window : QuietHours.longest(window);
+        return QuietHours.deadline(now, paymentWindow(), ZoneId.of(order.zone()));
     }
 
     /// Why the order is cancelled; null if it is not.

@@ -38,7 +38,7 @@ final class StockReductions {
         var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
         var reduce = new ReduceStock(id, saga.orderId(), event.version(), event.left());
         var coupon = saga.order().couponCode();
-        return coupon == null || event.couponLapsed() == null
+        return coupon == null || !event.couponLapsed()
                 ? List.of(reduce)
                 : List.of(
                         new ReturnCoupon(couponCommandId(saga.orderId()), saga.orderId(), coupon),

@@ -579,9 +579,9 @@ class DeciderTest {
                                         NOON,
                                         null,
                                         null,
-                                        null,
-                                        null,
-                                        null,
+                                        false,
+                                        List.of(),
+                                        List.of(),
                                         null,
                                         null))
                         .saga();
@@ -609,9 +609,9 @@ class DeciderTest {
                                 NOON,
                                 null,
                                 null,
-                                null,
-                                null,
-                                null,
+                                false,
+                                List.of(),
+                                List.of(),
                                 null,
                                 null));
 

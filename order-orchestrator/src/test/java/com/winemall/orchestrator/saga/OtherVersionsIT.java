@@ -81,7 +81,7 @@ class OtherVersionsIT {
                         clock.instant(),
                         null,
                         null,
-                        null);
+                        "Asia/Seoul");
         orders.put(type, order);
         switch (type) {
             case "OrderPlaced" -> {}

@@ -70,7 +70,7 @@ final class SagaFixtures {
                 order.placedAt(),
                 null,
                 null,
-                null);
+                "Asia/Seoul");
     }
 
     /// In Seoul, once it is served from the queue.
@@ -108,7 +108,7 @@ final class SagaFixtures {
                 order.placedAt(),
                 3_000L,
                 freeFrom,
-                null);
+                "Asia/Seoul");
     }
 
     private static OrderPlaced order(
@@ -127,7 +127,7 @@ final class SagaFixtures {
                 NOON,
                 null,
                 null,
-                null);
+                "Asia/Seoul");
     }
 
     static CommandId command(OrderPlaced order, String step, String direction) {

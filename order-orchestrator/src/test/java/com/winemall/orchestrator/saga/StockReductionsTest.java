@@ -157,7 +157,7 @@ class StockReductionsTest {
                 30_000,
                 NOON,
                 null,
-                null);
+                false);
     }
 
     private Decision event(Saga saga, OrderEvent event) {

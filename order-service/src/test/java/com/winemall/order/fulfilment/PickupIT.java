@@ -248,7 +248,7 @@ class PickupIT {
         assertThat(corrected.text("/shipment/trackingNumber")).isEqualTo("KP 2");
         var told = saga.await(2, order, OrderShipped.class);
         assertThat(told).extracting(OrderShipped::trackingNumber).containsExactly("KP 1", "KP 2");
-        assertThat(told).extracting(OrderShipped::corrected).containsExactly(null, true);
+        assertThat(told).extracting(OrderShipped::corrected).containsExactly(false, true);
 
         var withdrawn = staff.delete("/api/orders/" + order + "/shipment").expect(200);
 

@@ -40,7 +40,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -130,9 +129,7 @@ class PaymentIT {
         var paid = saga.await(order, OrderPaid.class);
         assertThat(paid.units()).isEqualTo(3);
         assertThat(paid.total()).isEqualTo(TOTAL);
-        assertThat(Objects.requireNonNull(paid.purchase()).lines())
-                .extracting(PricedLine::quantity)
-                .containsExactly(2, 1);
+        assertThat(paid.purchase().lines()).extracting(PricedLine::quantity).containsExactly(2, 1);
         assertThat(paid.version()).isGreaterThan(authorized.version());
         assertThat(payment(order)).isEqualTo("CAPTURED");
     }

@@ -102,7 +102,7 @@ public final class Asked {
 
     public static ExtendHold extend(OrderId order, Instant until, OrderLine... lines) {
         return new ExtendHold(
-                new CommandId(order + "/extension"), order, List.of(lines), until, null);
+                new CommandId(order + "/extension"), order, List.of(lines), until, false);
     }
 
     public static ReleaseStock release(OrderId order, OrderLine... lines) {

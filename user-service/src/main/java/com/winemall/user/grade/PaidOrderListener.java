@@ -101,7 +101,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
             case OrderCancelRequested cancelled ->
                     Optional.of(new Row(cancelled.orderId(), null, Bottles.NONE));
             // Only a full refund counts here, because a partial refund of money removes no bottles.
-            case OrderRefunded refunded when Boolean.TRUE.equals(refunded.inFull()) ->
+            case OrderRefunded refunded when refunded.inFull() ->
                     Optional.of(new Row(refunded.orderId(), null, Bottles.NONE));
             case PaymentChargedBack lost when lost.inFull() ->
                     Optional.of(new Row(lost.orderId(), null, Bottles.NONE));
@@ -110,7 +110,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
     }
 
     private static boolean isReplacement(OrderPaid paid) {
-        return paid.purchase() != null && paid.purchase().replaces() != null;
+        return paid.purchase().replaces() != null;
     }
 
     private void grade(Member member) {

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,7 +113,7 @@ class VipIT {
     void the_grade_ends_when_all_money_is_refunded_without_the_bottles() {
         var member = api.aMember();
         var order = paid(member, 100);
-        Stream.of(order, refunded(order, null)).forEach(orders::send);
+        Stream.of(order, refunded(order, false)).forEach(orders::send);
         awaitHandled(order);
         assertThat(gradeOf(member)).isEqualTo("VIP");
 
@@ -157,7 +156,7 @@ class VipIT {
                 order.orderId(), 9, CancelReason.CUSTOMER_REQUEST, null, Instant.now(), null);
     }
 
-    private static OrderEvent refunded(OrderPaid order, @Nullable Boolean inFull) {
+    private static OrderEvent refunded(OrderPaid order, boolean inFull) {
         return new OrderEvent.OrderRefunded(
                 order.orderId(),
                 9,
@@ -167,8 +166,8 @@ class VipIT {
                 null,
                 null,
                 inFull,
-                null,
-                null,
+                List.of(),
+                List.of(),
                 null,
                 null);
     }
@@ -184,7 +183,7 @@ class VipIT {
                 1_000,
                 Instant.now(),
                 null,
-                null);
+                false);
     }
 
     @Test
@@ -232,7 +231,7 @@ class VipIT {
                 1_000,
                 Instant.now(),
                 null,
-                null);
+                false);
     }
 
     @Test
@@ -386,7 +385,7 @@ class VipIT {
                 units,
                 1_000_000,
                 Instant.now(),
-                null);
+                purchase(units, 1_000_000));
     }
 
     /// Waits until these orders are handled, by sending a record after them to the same partition
@@ -424,5 +423,10 @@ class VipIT {
                 .filter(CustomerBecameVip.class::isInstance)
                 .map(CustomerBecameVip.class::cast)
                 .toList();
+    }
+
+    private static Purchase purchase(int units, long total) {
+        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

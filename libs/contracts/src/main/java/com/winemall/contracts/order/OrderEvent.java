@@ -11,7 +11,6 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.Units;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WireName;
 import java.time.Duration;
@@ -57,7 +56,7 @@ public sealed interface OrderEvent extends Message {
             Instant placedAt,
             @Nullable Long deliveryCost,
             @Nullable Long deliveryFreeFrom,
-            @Nullable String zone)
+            String zone)
             implements OrderEvent {
         public OrderPlaced {
             lines = List.copyOf(lines);
@@ -81,7 +80,6 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param units sum over all lines, in which a case counts once
     /// @param total in minor units
-    /// @param purchase absent from services of the version before
     @WireName("OrderPaid")
     record OrderPaid(
             OrderId orderId,
@@ -90,15 +88,11 @@ public sealed interface OrderEvent extends Message {
             int units,
             long total,
             Instant paidAt,
-            @Nullable Purchase purchase)
+            Purchase purchase)
             implements OrderEvent {
 
-        /// Returns the bottles of all lines. A message without lines counts as one of single
-        /// bottles.
         public Bottles bottles() {
-            return purchase == null
-                    ? new Units(units).toBottles(null)
-                    : Bottles.sum(purchase.lines(), PricedLine::bottles);
+            return Bottles.sum(purchase.lines(), PricedLine::bottles);
         }
     }
 
@@ -145,8 +139,8 @@ public sealed interface OrderEvent extends Message {
     /// @param total of the rest, in minor units
     /// @param repriced by how much the rest has become dearer, in minor units, because it no longer
     ///   reaches the minimum of its coupon or of free delivery; absent if it has not
-    /// @param couponLapsed true if the order has lost all of its discount in this way, so that its
-    ///   coupon is to be returned; else absent
+    /// @param couponLapsed whether the order has lost all of its discount in this way, so that its
+    ///   coupon is to be returned
     @WireName("OrderReduced")
     record OrderReduced(
             OrderId orderId,
@@ -157,7 +151,7 @@ public sealed interface OrderEvent extends Message {
             long total,
             Instant reducedAt,
             @Nullable Long repriced,
-            @Nullable Boolean couponLapsed)
+            boolean couponLapsed)
             implements OrderEvent {
         public OrderReduced {
             removed = List.copyOf(removed);
@@ -168,7 +162,7 @@ public sealed interface OrderEvent extends Message {
     /// A paid order goes to another address, or has another note for the courier.
     ///
     /// @param byStaff else by the customer
-    /// @param deliveryAddress as in [Purchase]; absent from services of the version before
+    /// @param deliveryAddress as in [Purchase]
     @WireName("AddressChanged")
     record AddressChanged(
             OrderId orderId,
@@ -176,27 +170,35 @@ public sealed interface OrderEvent extends Message {
             CustomerId customerId,
             boolean byStaff,
             Instant changedAt,
-            @Nullable String deliveryAddress)
+            String deliveryAddress)
             implements OrderEvent {}
 
     /// The order was handed to the carrier. Sent again when a parcel is added.
     ///
-    /// @param trackingNumber of the first parcel
-    /// @param parcels all of them; absent from services of the version before
-    /// @param corrected true if an earlier event had the wrong carrier or number; else absent
-    /// @param lines what was sent; absent from services of the version before
+    /// @param parcels all of them, and at least one
+    /// @param corrected whether an earlier event had the wrong carrier or number
+    /// @param lines what was sent
     @WireName("OrderShipped")
     record OrderShipped(
             OrderId orderId,
             long version,
             CustomerId customerId,
             String carrier,
-            String trackingNumber,
             Instant shippedAt,
-            @Nullable Boolean corrected,
-            @Nullable List<Parcel> parcels,
-            @Nullable List<PricedLine> lines)
-            implements OrderEvent {}
+            boolean corrected,
+            List<Parcel> parcels,
+            List<PricedLine> lines)
+            implements OrderEvent {
+        public OrderShipped {
+            parcels = List.copyOf(parcels);
+            lines = List.copyOf(lines);
+        }
+
+        /// Returns the tracking number of the first parcel.
+        public String trackingNumber() {
+            return parcels.getFirst().trackingNumber();
+        }
+    }
 
     /// The order was not handed to the carrier after all, and is being prepared again.
     @WireName("ShipmentWithdrawn")
@@ -261,8 +263,7 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param code shown by the customer to collect it
     /// @param collectBy afterwards the order is cancelled
-    /// @param extended true if the order was ready before, and has a later `collectBy` now; else
-    ///   absent
+    /// @param extended whether the order was ready before, and has a later `collectBy` now
     @WireName("OrderReady")
     record OrderReady(
             OrderId orderId,
@@ -274,7 +275,7 @@ public sealed interface OrderEvent extends Message {
             LocalizedText storeHours,
             Instant collectBy,
             Instant readyAt,
-            @Nullable Boolean extended)
+            boolean extended)
             implements OrderEvent {}
 
     /// The customer collected the order in the shop.
@@ -288,10 +289,10 @@ public sealed interface OrderEvent extends Message {
     /// @param settlement how staff paid it, in their words for the customer; absent if the payment
     ///   provider did
     /// @param message what staff wrote for the customer
-    /// @param inFull true if, with all refunds so far, nothing of the payment is kept; else absent
+    /// @param inFull whether, with all refunds so far, nothing of the payment is kept
     /// @param removed the units that this refund is for, which are none if only the price was
-    ///   lowered; absent from services of the version before
-    /// @param kept the units that the order still has; absent from services of the version before
+    ///   lowered
+    /// @param kept the units that the order still has
     /// @param repriced as in `OrderReduced`; the refund is smaller by this amount
     /// @param deduction what staff have chosen not to refund for the removed units, in minor units;
     ///   absent if there is none
@@ -304,12 +305,17 @@ public sealed interface OrderEvent extends Message {
             Instant refundedAt,
             @Nullable String settlement,
             @Nullable String message,
-            @Nullable Boolean inFull,
-            @Nullable List<PricedLine> removed,
-            @Nullable List<PricedLine> kept,
+            boolean inFull,
+            List<PricedLine> removed,
+            List<PricedLine> kept,
             @Nullable Long repriced,
             @Nullable Long deduction)
-            implements OrderEvent {}
+            implements OrderEvent {
+        public OrderRefunded {
+            removed = List.copyOf(removed);
+            kept = List.copyOf(kept);
+        }
+    }
 
     /// The payment provider cannot make a refund. Staff have to settle it.
     ///

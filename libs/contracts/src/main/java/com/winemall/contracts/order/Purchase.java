@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param storeName where it is collected; absent if it is sent, or staff decide
 /// @param toAddress whether it is sent to the address in the order
 /// @param termsVersion of the merchant's terms that the customer was shown
-/// @param deliveryAddress on one line, without name and phone; absent from services of the version
-///   before
+/// @param deliveryAddress on one line, without name and phone; absent unless it is sent
 /// @param replaces the order whose bottles this one replaces at no charge; else absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Purchase(

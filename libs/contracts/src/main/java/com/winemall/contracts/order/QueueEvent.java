@@ -22,7 +22,8 @@ public sealed interface QueueEvent extends Message {
 
     String eventName();
 
-    /// The title of the wine. It is absent if an earlier version gave the sale its units.
+    /// The title of the wine. It comes with the allotment, so it is absent while the sender knows
+    /// of none.
     @Nullable LocalizedText wine();
 
     @Override
@@ -75,7 +76,6 @@ public sealed interface QueueEvent extends Message {
     /// @param quantity 0 if the customer can only wish for some
     /// @param price of one unit in minor units
     /// @param packSize the bottles in one unit; absent for single bottles
-    /// @param productId absent from services of the version before
     /// @param message the merchant's words about the offer, if there are any
     @WireName("AllocationOffered")
     record AllocationOffered(
@@ -89,7 +89,7 @@ public sealed interface QueueEvent extends Message {
             Instant at,
             @Nullable LocalizedText wine,
             @Nullable Integer packSize,
-            @Nullable ProductId productId,
+            ProductId productId,
             @Nullable String message)
             implements QueueEvent {}
 

@@ -7,7 +7,6 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// A command to product-service.
 public sealed interface ProductCommand extends Message
@@ -18,15 +17,14 @@ public sealed interface ProductCommand extends Message
     /// Hold an order's units for longer, unless other orders are queued for one of its products.
     ///
     /// @param until when the hold is to expire; one that expires later stays as it is
-    /// @param despiteQueue true if the shop has granted the time, so that a queue does not matter;
-    ///   else absent
+    /// @param despiteQueue whether the shop has granted the time, so that a queue does not matter
     @WireName("ExtendHold")
     record ExtendHold(
             CommandId commandId,
             OrderId orderId,
             List<OrderLine> lines,
             Instant until,
-            @Nullable Boolean despiteQueue)
+            boolean despiteQueue)
             implements ProductCommand {
         public ExtendHold {
             lines = List.copyOf(lines);

@@ -212,7 +212,7 @@ final class Timeline {
             case OrderPaid it -> {
                 paid = it.total();
                 tell(withAmount("PAYMENT", Outcome.DONE, "payment.paid", it.total()));
-                if (it.purchase() != null && it.purchase().replaces() != null) {
+                if (it.purchase().replaces() != null) {
                     tell("REPLACEMENT", Outcome.DONE, "order.replacement");
                 }
             }
@@ -230,13 +230,11 @@ final class Timeline {
                 }
             }
             case OrderShipped it -> {
-                var key = it.corrected() == null ? "shipment.sent" : "shipment.corrected";
+                var key = it.corrected() ? "shipment.corrected" : "shipment.sent";
                 var numbers =
-                        it.parcels() == null
-                                ? it.trackingNumber()
-                                : it.parcels().stream()
-                                        .map(Parcel::trackingNumber)
-                                        .collect(Collectors.joining(", "));
+                        it.parcels().stream()
+                                .map(Parcel::trackingNumber)
+                                .collect(Collectors.joining(", "));
                 tell("SHIPMENT", Outcome.DONE, key, it.carrier(), numbers);
             }
             case AddressChanged it ->
@@ -251,7 +249,7 @@ final class Timeline {
                 tell(
                         "PICKUP",
                         Outcome.WAITING,
-                        it.extended() == null ? "pickup.ready" : "pickup.extended",
+                        it.extended() ? "pickup.extended" : "pickup.ready",
                         store,
                         time(it.collectBy()));
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
@@ -12,6 +13,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.product.StockCommand.ReduceStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -28,6 +30,7 @@ import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,7 +134,7 @@ class SagaArchiveIT {
                                 27_500,
                                 now,
                                 null,
-                                null));
+                                false));
         archiveAfter(91, order);
         var reductions = queries.reductions(List.of(id));
         handle(new PaymentChargedBack(id, 7, 1_000, false, now));
@@ -151,7 +154,13 @@ class SagaArchiveIT {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrderWithCoupon());
         handle(
                 new OrderPaid(
-                        order.orderId(), 4, order.customerId(), 2, 55_000, clock.instant(), null));
+                        order.orderId(),
+                        4,
+                        order.customerId(),
+                        2,
+                        55_000,
+                        clock.instant(),
+                        purchase(2, 55_000)));
         return order;
     }
 
@@ -187,5 +196,10 @@ class SagaArchiveIT {
                         .returnResult(String.class)
                         .getResponseBody();
         return JsonMapper.shared().readTree(body).valueStream().toList();
+    }
+
+    private static Purchase purchase(int units, long total) {
+        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -173,11 +173,10 @@ class TimelineIT {
                         6,
                         order.customerId(),
                         "Vine Post",
-                        "VP-8",
                         clock.instant(),
                         true,
-                        null,
-                        null));
+                        List.of(new Parcel("VP-8", null)),
+                        List.of()));
         mall.publish(
                 new ShipmentWithdrawn(order.orderId(), 7, order.customerId(), clock.instant()));
 
@@ -257,18 +256,22 @@ class TimelineIT {
         mall.publish(paid(order, 4));
         mall.publish(
                 new AddressChanged(
-                        order.orderId(), 5, order.customerId(), true, clock.instant(), null));
+                        order.orderId(),
+                        5,
+                        order.customerId(),
+                        true,
+                        clock.instant(),
+                        "1 Sejong-daero, Seoul 04524"));
         mall.publish(
                 new OrderShipped(
                         order.orderId(),
                         6,
                         order.customerId(),
                         "Vine Post",
-                        "VP-7",
                         clock.instant(),
-                        null,
+                        false,
                         parcels,
-                        null));
+                        List.of()));
 
         assertThat(timeline(order, 8))
                 .endsWith(
@@ -338,9 +341,9 @@ class TimelineIT {
                         clock.instant(),
                         null,
                         null,
-                        null,
-                        null,
-                        null,
+                        false,
+                        List.of(),
+                        List.of(),
                         null,
                         null));
 
@@ -375,9 +378,9 @@ class TimelineIT {
                         clock.instant(),
                         null,
                         null,
-                        null,
-                        null,
-                        null,
+                        false,
+                        List.of(),
+                        List.of(),
                         null,
                         null));
         mall.publish(mall.cancelRequest(order));
@@ -672,7 +675,13 @@ class TimelineIT {
 
     private OrderPaid paid(OrderPlaced order, long version) {
         return new OrderPaid(
-                order.orderId(), version, order.customerId(), 2, 55_000, clock.instant(), null);
+                order.orderId(),
+                version,
+                order.customerId(),
+                2,
+                55_000,
+                clock.instant(),
+                purchase(2, 55_000));
     }
 
     private OrderShipped shipped(OrderPlaced order, long version) {
@@ -681,11 +690,10 @@ class TimelineIT {
                 version,
                 order.customerId(),
                 "Vine Post",
-                "VP-7",
                 clock.instant(),
-                null,
-                null,
-                null);
+                false,
+                List.of(new Parcel("VP-7", null)),
+                List.of());
     }
 
     private OrderReady ready(OrderPlaced order, long version, Instant collectBy) {
@@ -699,7 +707,7 @@ class TimelineIT {
                 new LocalizedText("매일 10-20시", "daily 10-20"),
                 collectBy,
                 clock.instant(),
-                null);
+                false);
     }
 
     private OrderDelivered delivered(OrderPlaced order, long version) {
@@ -746,9 +754,9 @@ class TimelineIT {
                             clock.instant(),
                             null,
                             null,
-                            null,
-                            null,
-                            null,
+                            false,
+                            List.of(),
+                            List.of(),
                             null,
                             null));
         }
@@ -781,7 +789,7 @@ class TimelineIT {
                             0,
                             clock.instant(),
                             null,
-                            null));
+                            false));
         }
         var admin = "Bearer " + TestTokens.admin(someone());
         await().untilAsserted(() ->
@@ -837,4 +845,9 @@ class TimelineIT {
 
     private record Line(
             String step, String outcome, @Nullable String reason, @Nullable String detail) {}
+
+    private static Purchase purchase(int units, long total) {
+        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
+    }
 }

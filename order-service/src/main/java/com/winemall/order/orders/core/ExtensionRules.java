@@ -69,7 +69,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                         order.id(),
                         lines,
                         extension.paymentDueAt().plus(HOLD_MARGIN),
-                        despiteQueue ? true : null));
+                        despiteQueue));
     }
 
     /// @return false if the reply does not answer the open request, or the order no longer awaits a

@@ -140,7 +140,7 @@ final class OrderEvents {
                 order.total(),
                 order.updatedAt(),
                 ifPositive(reduction.repriced()),
-                order.thresholds().couponLapsed() ? true : null);
+                order.thresholds().couponLapsed());
     }
 
     /// @param reduction that the refund is for; null for the refund of an order that has ended
@@ -160,7 +160,7 @@ final class OrderEvents {
                 refund.since(),
                 refund.settlement(),
                 reduction == null ? null : reduction.message(),
-                inFull ? true : null,
+                inFull,
                 priced(reduction == null ? ofOrder : reduction.removed()),
                 isEnded ? List.of() : priced(order.linesLeft()),
                 reduction == null ? null : ifPositive(reduction.repriced()),
@@ -212,7 +212,7 @@ final class OrderEvents {
                 order.customerId(),
                 byStaff,
                 order.updatedAt(),
-                deliveryAddress(order));
+                Objects.requireNonNull(deliveryAddress(order)));
     }
 
     /// @param corrected whether the customer was told another carrier or number before
@@ -222,9 +222,8 @@ final class OrderEvents {
                 order.version(),
                 order.customerId(),
                 shipment.carrier(),
-                shipment.trackingNumber(),
                 order.updatedAt(),
-                corrected ? true : null,
+                corrected,
                 shipment.parcels(),
                 priced(order.linesLeft()));
     }
@@ -242,6 +241,6 @@ final class OrderEvents {
                 store.hours(),
                 pickup.collectBy(),
                 order.updatedAt(),
-                extended ? true : null);
+                extended);
     }
 }

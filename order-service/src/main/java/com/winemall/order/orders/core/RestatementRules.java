@@ -49,9 +49,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
                 lines.stream()
                         .mapToLong(it -> Math.multiplyExact(it.unitPrice(), it.quantity()))
                         .sum();
-        var present =
-                Objects.requireNonNull(
-                        OrderEvents.paid(order, batch.settings.fulfilment()).purchase());
+        var present = OrderEvents.paid(order, batch.settings.fulfilment()).purchase();
         return new OrderPaid(
                 order.id(),
                 order.version(),

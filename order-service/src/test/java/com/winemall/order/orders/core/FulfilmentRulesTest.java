@@ -86,7 +86,7 @@ class FulfilmentRulesTest {
         var it = anOrder().paid();
         assertThat(does(it, FulfilmentRules::deliver)).isInstanceOf(Outcome.WrongStatus.class);
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
-        assertThat(it.event(OrderShipped.class).corrected()).isNull();
+        assertThat(it.event(OrderShipped.class).corrected()).isFalse();
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
         it.assertUnchanged();
         ship(it, new Shipment("Vine Post", "2"));
@@ -240,7 +240,7 @@ class FulfilmentRulesTest {
                         OrderShipped::trackingNumber,
                         OrderShipped::parcels,
                         OrderShipped::corrected)
-                .containsExactly("1", two.parcels(), null);
+                .containsExactly("1", two.parcels(), false);
 
         ship(it, PARCEL);
         assertThat(it.event(OrderShipped.class).corrected()).isTrue();

@@ -112,7 +112,7 @@ class RefundRulesTest {
     void the_refund_that_leaves_nothing_of_the_payment_says_so() {
         it.paid();
 
-        assertThat(refunded(TOTAL - 1).inFull()).isNull();
+        assertThat(refunded(TOTAL - 1).inFull()).isFalse();
         assertThat(refunded(1).inFull()).isTrue();
     }
 

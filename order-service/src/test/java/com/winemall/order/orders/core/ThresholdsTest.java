@@ -44,7 +44,7 @@ class ThresholdsTest {
 
         assertThat(it.event(OrderReduced.class))
                 .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::couponLapsed)
-                .containsExactly(210_000L, null, null);
+                .containsExactly(210_000L, null, false);
     }
 
     @Test
@@ -115,7 +115,7 @@ class ThresholdsTest {
         assertThat(barely.refunds).isEmpty();
         assertThat(barely.event(OrderReduced.class))
                 .extracting(OrderReduced::total, OrderReduced::couponLapsed)
-                .containsExactly(217_000L, null);
+                .containsExactly(217_000L, false);
     }
 
     private static Quote quote(StoredOrder order, ProductId wine) {
