@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 100b743bf0c57611b64b304c1828b812ad69221d4d01738ce5defd8b814a1440
+# Rendered by ../render from sources 5370d4b2909251204561b1d228efaf66aa1095d1885fcb25cc351eefe3109501
 apiVersion: v1
 kind: Namespace
 metadata:
