@@ -4,6 +4,7 @@ import static com.winemall.test.ArchitectureRules.ADAPTERS_DO_NOT_KNOW_EACH_OTHE
 import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_PUBLIC;
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.NAMES_SAY_WHAT_A_THING_IS;
+import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
 import static com.winemall.test.ArchitectureRules.ROWS_ARE_READ_AT_ONCE;
 import static com.winemall.test.ArchitectureRules.SETTINGS_ARE_RECORDS;
 import static com.winemall.test.ArchitectureRules.SQL_NAMES_THE_COLUMNS_OF_TABLES;
@@ -107,12 +108,18 @@ class ArchitectureTest {
     }
 
     @Test
+    void finds_a_service_that_runs_the_scripts_of_pools() {
+        assertThat(violations(ONLY_FIRST_COME_WRITES_POOLS, planted("pools"))).hasSize(1);
+    }
+
+    @Test
     void every_rule_is_tested_here() {
         assertThat(Arrays.stream(ArchitectureRules.class.getFields()).map(rule -> rule.getName()))
                 .containsExactlyInAnyOrder(
                         "THE_DOMAIN_KNOWS_NO_TECHNOLOGY",
                         "ADAPTERS_DO_NOT_KNOW_EACH_OTHER",
                         "FEATURES_FORM_NO_CYCLE",
+                        "ONLY_FIRST_COME_WRITES_POOLS",
                         "TIME_AND_IDS_ARE_GIVEN",
                         "NAMES_SAY_WHAT_A_THING_IS",
                         "SETTINGS_ARE_RECORDS",

@@ -1,6 +1,5 @@
 package com.winemall.starter.web;
 
-import com.winemall.settings.CurrentSettings;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,7 +13,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Problem answers, the limit of request bodies, and the [Caller] of controllers.
@@ -30,16 +28,11 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 })
 public class WebAutoConfiguration {
 
+    /// Registers the [Caller] parameter, and the rules of [Patch] and [StrictBody]. It also removes
+    /// the converter for YAML: springdoc brings a YAML library, and Spring would then accept
+    /// request bodies in YAML.
     @Bean
-    AgeCheck ageCheck(CurrentSettings settings) {
-        return new AgeCheck(() -> settings.get().age().adultCheck());
-    }
-
-    /// Registers the [Caller] parameter, the rules of [Patch] and [StrictBody], and the age check.
-    /// It also removes the converter for YAML: springdoc brings a YAML library, and Spring would
-    /// then accept request bodies in YAML.
-    @Bean
-    WebMvcConfigurer callersAndJsonOnly(AgeCheck age) {
+    WebMvcConfigurer callersAndJsonOnly() {
         return new WebMvcConfigurer() {
             @Override
             public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
@@ -59,11 +52,6 @@ public class WebAutoConfiguration {
             @Override
             public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
                 resolvers.add(new CallerArgumentResolver());
-            }
-
-            @Override
-            public void addInterceptors(InterceptorRegistry registry) {
-                AdultCheckInterceptor.register(registry, age);
             }
         };
     }

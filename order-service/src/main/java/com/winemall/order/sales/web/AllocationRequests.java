@@ -10,7 +10,7 @@ import com.winemall.order.sales.core.LogEntry;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.entry.EnterSale;
-import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;

@@ -11,7 +11,7 @@ import com.winemall.order.sales.web.EntryController.NewEntry;
 import com.winemall.order.shop.Holidays;
 import com.winemall.order.shop.OpeningGate;
 import com.winemall.order.shop.RewindGate;
-import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;

@@ -1,6 +1,7 @@
-package com.winemall.starter.web;
+package com.winemall.starter.age;
 
 import com.winemall.settings.AdultsOnly;
+import com.winemall.starter.web.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.servlet.HandlerInterceptor;

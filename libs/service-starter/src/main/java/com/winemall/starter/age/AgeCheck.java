@@ -1,6 +1,9 @@
-package com.winemall.starter.web;
+package com.winemall.starter.age;
 
 import com.winemall.settings.AdultsOnly;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
 import java.util.function.Supplier;
 
 /// Decides what needs a proof of age. Each method that requires it throws a [ProblemException] with

@@ -1,8 +1,9 @@
-package com.winemall.starter.web;
+package com.winemall.starter.age;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.settings.AdultsOnly;
+import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;

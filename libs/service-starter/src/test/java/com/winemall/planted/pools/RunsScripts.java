@@ -1,0 +1,5 @@
+package com.winemall.planted.pools;
+
+import com.winemall.firstcome.redis.PlantedScripts;
+
+interface RunsScripts extends PlantedScripts {}
