@@ -27,13 +27,25 @@ create function wine_title(producer text, name text, vintage integer, bottle_ml 
                           || case when bottle_ml < 1000 then bottle_ml::text || ' ml'
                                   else trim_scale(bottle_ml / 1000.0)::text || ' L' end end;
 
+-- The titles by language: in English, and in each language in which the wine has a text. If only the
+-- name or only the producer is translated, the two may be in different scripts. The label's texts then
+-- tell whether the name includes the producer.
+create function wine_titles(producer text, name text, vintage integer, bottle_ml integer, pack_size integer,
+                            translations jsonb)
+    returns jsonb
+    language sql immutable
+    return (select jsonb_object_agg(code, wine_title(
+                       case when num_nulls(texts ->> 'name', texts ->> 'producer') = 1
+                                 and names_producer(name, producer)
+                            then null else coalesce(texts ->> 'producer', producer) end,
+                       coalesce(texts ->> 'name', name), vintage, bottle_ml, pack_size))
+            from jsonb_each(translations || '{"en": {}}') translated (code, texts));
+
 -- A wine. Another vintage, size or number of bottles is another product, with its own price and stock.
 create table product (
     id                  uuid        primary key,
     name                text        not null,
-    name_ko             text,
     producer            text        not null,
-    producer_ko         text,
     type                text        not null,
     country             text        not null,
     region              text        not null,
@@ -45,15 +57,13 @@ create table product (
     lwin                text,
     sku                 text, -- the merchant's own number
     barcode             text, -- not unique, because vintages often share one
-    abv                 numeric(4, 2) not null,
-    abv_unknown         boolean     not null default false,
+    abv                 numeric(4, 2), -- null if it is not known
     price               bigint      not null,
     description         text,
-    description_ko      text,
     tasting_note        text,
-    tasting_note_ko     text,
     pairings            text[]      not null default '{}', -- foods, as the merchant entered them
     scores              jsonb       not null default '[]', -- [{"critic", "points", "outOf"}]
+    translations        jsonb       not null default '{}', -- {"ko": {"name", "tastingNote", …}}
     reorder_point       integer,
     reorder_quantity    integer,
     advertised          boolean     not null default false,
@@ -61,24 +71,19 @@ create table product (
     stock_manager_email text,
     created_at          timestamptz not null,
     updated_at          timestamptz not null,
-    title               text        not null generated always as (
-        wine_title(producer, name, vintage, bottle_ml, pack_size)) stored,
-    title_ko            text        not null generated always as (
-        wine_title(case when (name_ko is null) <> (producer_ko is null) and names_producer(name, producer)
-                        then null else coalesce(producer_ko, producer) end,
-                   coalesce(name_ko, name), vintage, bottle_ml, pack_size)) stored,
+    title               jsonb       not null generated always as (
+        wine_titles(producer, name, vintage, bottle_ml, pack_size, translations)) stored,
     -- The pack size that the other services know. They assume single bottles until they are told otherwise.
     announced_pack_size integer     not null default 1,
     pack_size_version   bigint      not null default 0,
     -- The module search writes the remaining columns. Their texts have no accents and no capitals.
-    search_text         text        not null,
+    search_text         text        not null default '',
     search_description  text        not null default '',
     sort_name           text collate "C" not null default '',
-    sort_name_ko        text collate "C" not null default '',
-    indexed_at          timestamptz,
-    terms_at            timestamptz,
+    sort_names          jsonb       not null default '{}', -- the translated names, by language
     searchable_at       timestamptz, -- the updated_at for which they and search_term were written
     constraint product_price_is_positive check (price > 0),
+    constraint product_blend_has_no_vintage check (not non_vintage or vintage is null),
     constraint product_bottle_has_a_size check (bottle_ml > 0),
     constraint product_pack_has_bottles check (pack_size > 0),
     constraint product_type_is_known
@@ -104,28 +109,15 @@ create table former_price (
 
 -- The merchant's own photos. They are apart from product, so that lists never read their content.
 create table product_photo (
-    product_id uuid  primary key references product (id),
-    type       text  not null,
-    content    bytea not null,
-    hash       text  not null generated always as (encode(sha256(content), 'hex')) stored,
-    constraint product_photo_type_is_known check (type in ('image/jpeg', 'image/png'))
-);
-
-create table further_photo (
-    product_id uuid    not null references product (id) on delete cascade,
-    position   integer not null,
+    id         uuid    primary key,
+    product_id uuid    not null references product (id),
+    position   integer not null, -- from 0
     type       text    not null,
     content    bytea   not null,
     hash       text    not null generated always as (encode(sha256(content), 'hex')) stored,
-    constraint further_photo_once primary key (product_id, position),
-    constraint further_photo_follows_the_first check (position > 0),
-    constraint further_photo_type_is_known check (type in ('image/jpeg', 'image/png'))
+    constraint product_photo_once_per_position unique (product_id, position),
+    constraint product_photo_type_is_known check (type in ('image/jpeg', 'image/png'))
 );
-
-create view every_photo as
-select product_id, 0 as position, type, content, hash from product_photo
-union all
-select product_id, position, type, content, hash from further_photo;
 
 -- Module vocabulary
 
@@ -133,8 +125,7 @@ select product_id, position, type, content, hash from further_photo;
 create table own_term (
     id     uuid primary key,
     kind   text   not null,
-    en     text   not null,
-    ko     text   not null,
+    names  jsonb  not null, -- by language
     others text[] not null,
     under  text, -- the English name of the larger region, or of the same grape's usual name
     constraint own_term_kind_is_known check (kind in ('COUNTRY', 'REGION', 'GRAPE', 'FOOD', 'CRITIC'))
@@ -145,8 +136,6 @@ create table own_term (
 create index product_search on product using gin (search_text gin_trgm_ops);
 create index product_search_description on product using gin (search_description gin_trgm_ops);
 create index product_sort_name on product (sort_name, id);
-create index product_to_index on product (id) where indexed_at is distinct from updated_at;
-create index product_without_terms on product (id) where terms_at is distinct from updated_at;
 create index product_not_searchable on product (id) where searchable_at is distinct from updated_at;
 
 -- A word or a few words without blanks: in small letters as spelled, in capitals as pronounced.
@@ -220,8 +209,7 @@ create table stock_hold (
     command_id         text        not null,
     quantity           integer     not null,
     state              text        not null,
-    name               text,       -- of the product at that moment
-    name_ko            text,
+    title              jsonb,      -- of the product at that moment, by language
     unit_price         bigint,     -- of the product at that moment
     expires_at         timestamptz,
     line_seq           bigint,     -- the place in the queue
@@ -344,7 +332,7 @@ create table replenishment (
     status     text        not null,
     attempts   integer     not null default 0, -- calls made to the factory
     last_error text,
-    next_attempt_at timestamptz not null default now(), -- when an open request is next sent
+    next_attempt_at timestamptz not null, -- when an open request is next sent
     created_at timestamptz not null,
     updated_at timestamptz not null,
     constraint replenishment_quantity_is_positive check (quantity > 0),

@@ -5,9 +5,17 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.winemall.test.ArchitectureRules;
+import org.junit.jupiter.api.Test;
+import org.springframework.modulith.core.ApplicationModules;
 
 @AnalyzeClasses(packages = "com.winemall.product", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest static final ArchTests RULES = ArchTests.in(ArchitectureRules.class);
+
+    /// A module uses only the modules that its `package-info` allows, and only their API.
+    @Test
+    void the_modules_keep_to_their_walls() {
+        ApplicationModules.of(ProductApplication.class).verify();
+    }
 }

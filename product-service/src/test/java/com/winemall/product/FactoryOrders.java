@@ -12,8 +12,8 @@ record FactoryOrders(JdbcClient jdbc) {
     RequestReplenishment ordered(ReplenishmentId id, ProductId wine) {
         jdbc.sql(
                         """
-                        insert into replenishment (id, product_id, quantity, status, created_at, updated_at)
-                        values (:id, :wine, 6, 'ORDERED', now(), now())
+                        insert into replenishment (id, product_id, quantity, status, created_at, updated_at, next_attempt_at)
+                        values (:id, :wine, 6, 'ORDERED', now(), now(), now())
                         """)
                 .param("id", id.value())
                 .param("wine", wine.value())

@@ -157,7 +157,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_request_that_version_1_sends_again_is_ordered_once() {
+    void a_request_that_is_delivered_again_is_ordered_once() {
         var wine = ordered(12);
         var request = requests(wine).getFirst();
 
@@ -173,12 +173,11 @@ class ReplenishmentIT {
     @Test
     void a_request_that_a_crashed_instance_left_open_is_ordered() {
         var wine = wines.add(10);
-        // Version 1 does not set the time of the next attempt.
         jdbc.sql(
                         """
                         insert into replenishment (
-                            id, product_id, quantity, status, created_at, updated_at)
-                        values (gen_random_uuid(), :wine, 12, 'OPEN', now(), now())
+                            id, product_id, quantity, status, created_at, updated_at, next_attempt_at)
+                        values (gen_random_uuid(), :wine, 12, 'OPEN', now(), now(), now())
                         """)
                 .param("wine", wine.value())
                 .update();

@@ -230,13 +230,12 @@ class SearchIT {
     }
 
     @Test
-    void wines_that_an_earlier_version_wrote_are_found_soon() {
+    void wines_that_a_migration_has_changed_are_found_soon() {
         var wine = add(Map.of("name", "Almaviva"));
         jdbc.sql(
                         """
                         update product
-                        set name = 'Épilogue', search_text = '', updated_at = now(),
-                            indexed_at = now()
+                        set name = 'Épilogue', search_text = '', updated_at = now()
                         where id = :id
                         """)
                 .param("id", wine.value())

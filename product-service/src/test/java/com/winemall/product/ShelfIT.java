@@ -280,7 +280,7 @@ class ShelfIT {
         await().until(() -> {
             transaction.executeWithoutResult(_ -> searchTexts.handleDue(searchTexts.batchMax()));
             return jdbc.sql(
-                                    "select count(*) from product where searchable_at is distinct from updated_at and name_ko = :cellar")
+                                    "select count(*) from product where searchable_at is distinct from updated_at and translations #>> '{ko,name}' = :cellar")
                             .param("cellar", cellar)
                             .query(Long.class)
                             .single()

@@ -3,17 +3,21 @@ package com.winemall.product.advertisement;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
 import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
+import com.winemall.product.Titles;
 import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
 import com.winemall.product.stock.Stocks;
 import com.winemall.starter.outbox.Outbox;
 import com.winemall.starter.timer.DueRows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +29,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -80,10 +83,10 @@ class Advertisements implements StockWatcher, DueRows {
                             new AdSuspensionRequested(
                                     ad.productId(),
                                     version,
-                                    ad.name(),
+                                    ad.title().en(),
                                     ad.adManagerEmail(),
                                     now,
-                                    ad.nameKo())));
+                                    ad.title().ko())));
         }
     }
 
@@ -123,10 +126,10 @@ class Advertisements implements StockWatcher, DueRows {
                             new AdResumptionRequested(
                                     ad.productId(),
                                     version,
-                                    ad.name(),
+                                    ad.title().en(),
                                     ad.adManagerEmail(),
                                     clock.instant(),
-                                    ad.nameKo())));
+                                    ad.title().ko())));
         }
     }
 
@@ -152,13 +155,13 @@ class Advertisements implements StockWatcher, DueRows {
                             where id = any(:products::uuid[]) and advertised
                             on conflict (product_id) do nothing
                             returning product_id)
-                        select p.id as product_id, p.title as name, p.title_ko as name_ko, p.ad_manager_email
+                        select p.id as product_id, p.title, p.ad_manager_email
                         from suspended
                         join product p on p.id = suspended.product_id
                         """)
                 .param("products", texts(soldOut, id -> id))
                 .param("now", utc(now))
-                .query(new SimplePropertyRowMapper<>(Advertised.class))
+                .query(Advertised::read)
                 .list();
     }
 
@@ -203,19 +206,26 @@ class Advertisements implements StockWatcher, DueRows {
                             where a.product_id = :product
                               and a.back_since <= :since
                               and p.id = a.product_id
-                            returning p.id, p.title as name, p.title_ko as name_ko, p.ad_manager_email, p.advertised)
-                        select id as product_id, name, name_ko, ad_manager_email
+                            returning p.id, p.title, p.ad_manager_email, p.advertised)
+                        select id as product_id, title, ad_manager_email
                         from ended
                         where advertised
                         """)
                 .param("product", productId.value())
                 .param("since", utc(since))
-                .query(Advertised.class)
+                .query(Advertised::read)
                 .optional();
     }
 
-    record Advertised(
-            ProductId productId, String name, String nameKo, @Nullable String adManagerEmail) {}
+    record Advertised(ProductId productId, LocalizedText title, @Nullable String adManagerEmail) {
+
+        static Advertised read(ResultSet row, int number) throws SQLException {
+            return new Advertised(
+                    new ProductId(row.getObject("product_id", UUID.class)),
+                    Titles.ofJson(row.getString("title")),
+                    row.getString("ad_manager_email"));
+        }
+    }
 
     /// @param backForGood how long a product has to stay available before it is advertised again. A
     ///   hold that expires and is taken anew makes it available only briefly

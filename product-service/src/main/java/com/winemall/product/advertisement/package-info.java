@@ -1,5 +1,7 @@
 /// Suspends advertisements while a product is sold out.
+@ApplicationModule(allowedDependencies = {"stock"})
 @NullMarked
 package com.winemall.product.advertisement;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -49,8 +49,7 @@ class StockInvariants {
     }
 
     /// Units that orders give back after the end of a sale no longer count as the sale's, so a
-    /// returned allotment may add up to less than its quantity. An open one may lack the units that
-    /// paid orders have given back, because earlier versions put those into the stock.
+    /// returned allotment may add up to less than its quantity.
     @Bean
     Invariant anEventSellsWhatItWasAllotted() {
         return new Invariant(
@@ -63,16 +62,14 @@ class StockInvariants {
                 cross join lateral (
                     select coalesce(sum(case state when 'RETURNED' then written_off
                                                    else quantity - given_back end), 0)
-                               as with_orders,
-                           coalesce(sum(given_back) filter (where state = 'COMMITTED'), 0)
-                               as given_back
+                               as with_orders
                     from stock_hold
                     where event_id = a.event_id and product_id = a.product_id
                       and state in ('HELD', 'COMMITTED', 'RETURNED')) as h
                 where a.state in ('OPEN', 'RETURNED')
                   and (:all or a.event_id = any(:ids::uuid[]))
                   and (a.rest + with_orders > a.quantity
-                       or a.state = 'OPEN' and a.rest + with_orders + h.given_back < a.quantity)
+                       or a.state = 'OPEN' and a.rest + with_orders < a.quantity)
                 """);
     }
 

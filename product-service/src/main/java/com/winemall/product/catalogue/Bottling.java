@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lwin the wine trade's identifier: 7 digits for the wine, 4 for its vintage, 2 for the
 ///   bottles in the case, and 5 for the millilitres of a bottle. It may end after the wine or after
 ///   the vintage, or leave out only the digits for the case
-record Bottling(
+public record Bottling(
         @Nullable Integer vintage,
         boolean nonVintage,
         int bottleMl,
@@ -21,7 +21,7 @@ record Bottling(
         @Nullable String lwin) {
 
     static final String LWIN = "\\d{7}|\\d{11}|\\d{16}|\\d{18}";
-    static final int BOTTLE_ML_DEFAULT = 750;
+    public static final int BOTTLE_ML_DEFAULT = 750;
 
     private static final int WINE_DIGITS = 7;
     private static final int VINTAGE_DIGITS = 11;
@@ -33,12 +33,12 @@ record Bottling(
     private static final int NO_VINTAGE = 1000;
 
     /// The fields that contradict others.
-    List<InvalidField> contradictions() {
+    public List<InvalidField> contradictions() {
         List<InvalidField> wrong = new ArrayList<>();
         if (nonVintage && vintage != null) {
             wrong.add(new InvalidField("nonVintage", "must be false for a wine with a vintage"));
         }
-        if (lwin != null && lwin.length() > WINE_DIGITS) {
+        if (lwin != null && lwin.matches(LWIN) && lwin.length() > WINE_DIGITS) {
             int year = digits(lwin, WINE_DIGITS, VINTAGE_DIGITS);
             if (vintage == null ? !nonVintage || year != NO_VINTAGE : year != vintage) {
                 wrong.add(new InvalidField("lwin", "is for another vintage: " + year));
@@ -57,7 +57,7 @@ record Bottling(
 
     /// Returns the fields in which the other bottling is another wine. Entering a year that was
     /// missing only describes the same bottles better.
-    List<String> differencesTo(Bottling other) {
+    public List<String> differencesTo(Bottling other) {
         List<String> fields = new ArrayList<>();
         boolean isYearKnown = vintage != null || nonVintage;
         if (isYearKnown
@@ -75,17 +75,5 @@ record Bottling(
 
     private static int digits(String lwin, int from, int until) {
         return Integer.parseInt(lwin, from, until, 10);
-    }
-
-    /// What customers call a bottle of this size.
-    static List<String> sizeNames(int bottleMl) {
-        return switch (bottleMl) {
-            case 187, 200 -> List.of("piccolo", "피콜로");
-            case 375 -> List.of("half bottle", "하프 보틀");
-            case 1500 -> List.of("magnum", "매그넘");
-            case 3000 -> List.of("double magnum", "더블 매그넘", "jeroboam", "제로보암");
-            case 6000 -> List.of("imperial", "임페리얼", "methuselah");
-            default -> List.of();
-        };
     }
 }

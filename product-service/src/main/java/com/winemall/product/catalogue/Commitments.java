@@ -7,7 +7,7 @@ import org.springframework.stereotype.Repository;
 /// Tells whether customers rely on what a product is: a sale offers it, or an order has it or waits
 /// for it. Orders that were sent count too, because their bottles can come back into this stock.
 @Repository
-class Commitments {
+public class Commitments {
 
     private final JdbcClient jdbc;
 
@@ -15,7 +15,7 @@ class Commitments {
         this.jdbc = jdbc;
     }
 
-    boolean existFor(ProductId id) {
+    public boolean existFor(ProductId id) {
         return jdbc.sql(
                         """
                         select exists (select from stock_earmark where product_id = :id and wanted > 0)

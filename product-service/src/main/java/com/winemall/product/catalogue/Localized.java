@@ -1,38 +1,48 @@
 package com.winemall.product.catalogue;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.winemall.contracts.Language;
+import com.winemall.product.vocabulary.Named;
+import com.winemall.product.vocabulary.Term;
+import com.winemall.product.vocabulary.TermKind;
+import com.winemall.product.vocabulary.TermLists;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// A product's country, region, grapes, foods and critics as the [TermList]s name them.
-record Localized(Names en, Names ko) {
+public record Localized(Names en, Names ko, @JsonAnyGetter Map<String, Names> further) {
 
-    static Localized of(
-            TermLists lists,
-            String country,
-            String region,
-            List<String> grapes,
-            List<String> pairings,
-            List<Score> scores) {
-        var listedCountry = lists.of(TermKind.COUNTRY).of(country);
-        var regions = lists.of(TermKind.REGION).ofEach(region);
-        var listedGrapes = grapes.stream().map(lists.of(TermKind.GRAPE)::of).toList();
-        var foods = pairings.stream().map(lists.of(TermKind.FOOD)::of).toList();
+    public static Localized of(TermLists lists, Wine wine) {
+        var country = lists.of(TermKind.COUNTRY).of(wine.country());
+        var regions = lists.of(TermKind.REGION).ofEach(wine.region());
+        var grapes = wine.grapes().stream().map(lists.of(TermKind.GRAPE)::of).toList();
+        var foods = wine.pairings().stream().map(lists.of(TermKind.FOOD)::of).toList();
         var critics =
-                scores.stream().map(Score::critic).map(lists.of(TermKind.CRITIC)::of).toList();
-        Function<Function<Term, String>, Names> in =
+                wine.scores().stream()
+                        .map(Score::critic)
+                        .map(lists.of(TermKind.CRITIC)::of)
+                        .toList();
+        Function<Language, Names> in =
                 language ->
                         new Names(
-                                language.apply(listedCountry),
-                                regions.stream().map(language).collect(Collectors.joining(", ")),
-                                listedGrapes.stream().map(language).toList(),
-                                foods.stream().map(language).toList(),
-                                critics.stream().map(language).toList());
-        return new Localized(in.apply(Term::en), in.apply(Term::ko));
+                                country.name().in(language),
+                                String.join(", ", names(regions, language)),
+                                names(grapes, language),
+                                names(foods, language),
+                                names(critics, language));
+        return new Localized(
+                in.apply(Language.ENGLISH),
+                in.apply(Language.KOREAN),
+                Named.inFurtherLanguages(in));
+    }
+
+    private static List<String> names(List<Term> terms, Language language) {
+        return terms.stream().map(term -> term.name().in(language)).toList();
     }
 
     /// @param critics one for each of the product's scores, in their order
-    record Names(
+    public record Names(
             String country,
             String region,
             List<String> grapes,

@@ -10,8 +10,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Tells order-service which wines are sold in cases. A timer does this, so that it makes no
-/// difference whether the size came from a form, from a file, or from an earlier version of this
-/// service.
+/// difference whether the size came from a form or from a file.
 @Component
 class PackSizeAnnouncer implements DueRows {
 

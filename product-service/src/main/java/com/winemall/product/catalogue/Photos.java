@@ -1,41 +1,32 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.starter.FreshIds;
 import com.winemall.starter.pictures.Photo;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.springframework.jdbc.core.RowCallbackHandler;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The photos of products. The first one of a product is in `product_photo`, and the others are in
-/// `further_photo`.
+/// The photos of products.
 @Repository
 class Photos {
 
-    private final JdbcClient jdbc;
+    private final CatalogueEntries entries;
+    private final ProductPhotos rows;
+    private final FreshIds ids;
 
-    Photos(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+    Photos(CatalogueEntries entries, ProductPhotos rows, FreshIds ids) {
+        this.entries = entries;
+        this.rows = rows;
+        this.ids = ids;
     }
 
     Optional<Photo> find(ProductId id, String hash) {
-        return jdbc.sql(
-                        """
-                        select type, content from every_photo
-                        where product_id = :id and hash = :hash
-                        limit 1
-                        """)
-                .param("id", id.value())
-                .param("hash", hash)
-                .query((row, _) -> photo(row))
-                .optional();
+        return rows.findFirstByProductIdAndHash(id.value(), hash).map(ProductPhoto::photo);
     }
 
     /// Reads a product's photos, and locks the product until the transaction ends. Orders do not
@@ -44,50 +35,24 @@ class Photos {
     /// @return the photos in their order, by their hashes; empty if there is no such product
     @Transactional(propagation = Propagation.MANDATORY)
     public Optional<SequencedMap<String, Photo>> lock(ProductId id) {
-        var products =
-                jdbc.sql("select from product where id = :id for no key update")
-                        .param("id", id.value())
-                        .query()
-                        .listOfRows();
-        if (products.isEmpty()) {
+        if (entries.findLockedByIdInOrderById(List.of(id.value())).isEmpty()) {
             return Optional.empty();
         }
         SequencedMap<String, Photo> photos = new LinkedHashMap<>();
-        jdbc.sql(
-                        "select hash, type, content from every_photo where product_id = :id order by position")
-                .param("id", id.value())
-                .query((RowCallbackHandler) row -> photos.put(row.getString("hash"), photo(row)));
+        rows.findByProductIdOrderByPosition(id.value())
+                .forEach(row -> photos.put(row.hash(), row.photo()));
         return Optional.of(photos);
     }
 
     /// Replaces all photos of a product that [#lock] has locked.
     @Transactional(propagation = Propagation.MANDATORY)
     public void store(ProductId id, List<Photo> photos) {
-        for (var table : List.of("product_photo", "further_photo")) {
-            jdbc.sql("delete from " + table + " where product_id = :id")
-                    .param("id", id.value())
-                    .update();
-        }
+        rows.deleteByProductId(id.value());
+        // Hibernate would otherwise insert the new rows while the old ones still have their
+        // positions.
+        rows.flush();
         for (int position = 0; position < photos.size(); position++) {
-            jdbc.sql(
-                            position == 0
-                                    ? """
-                                    insert into product_photo (product_id, type, content)
-                                    values (:id, :type, :content)
-                                    """
-                                    : """
-                                    insert into further_photo (product_id, position, type, content)
-                                    values (:id, :position, :type, :content)
-                                    """)
-                    .param("id", id.value())
-                    .param("position", position)
-                    .param("type", photos.get(position).type())
-                    .param("content", photos.get(position).content())
-                    .update();
+            rows.saveAndFlush(new ProductPhoto(ids.next(), id, position, photos.get(position)));
         }
-    }
-
-    private static Photo photo(ResultSet row) throws SQLException {
-        return new Photo(row.getString("type"), row.getBytes("content"));
     }
 }

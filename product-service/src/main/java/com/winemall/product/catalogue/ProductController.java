@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
+import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.ReviewStockHandler;
 import com.winemall.starter.FreshIds;
@@ -12,7 +13,6 @@ import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
-import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -20,14 +20,14 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.validation.Valid;
+import jakarta.validation.Validator;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -39,11 +39,15 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @RestController
 @RequestMapping("/api/products")
 class ProductController {
 
+    private final ProductRows rows;
+    private final FormerPrices formerPrices;
     private final Products products;
     private final ProductQueries queries;
     private final ReviewStockHandler reviewing;
@@ -53,8 +57,11 @@ class ProductController {
     private final TransactionOperations transaction;
     private final FreshIds ids;
     private final Clock clock;
+    private final ProductFields fields;
 
     ProductController(
+            ProductRows rows,
+            FormerPrices formerPrices,
             Products products,
             ProductQueries queries,
             ReviewStockHandler reviewing,
@@ -63,7 +70,11 @@ class ProductController {
             Idempotency idempotency,
             TransactionOperations transaction,
             FreshIds ids,
-            Clock clock) {
+            Clock clock,
+            JsonMapper json,
+            Validator validator) {
+        this.rows = rows;
+        this.formerPrices = formerPrices;
         this.products = products;
         this.queries = queries;
         this.reviewing = reviewing;
@@ -73,22 +84,7 @@ class ProductController {
         this.transaction = transaction;
         this.ids = ids;
         this.clock = clock;
-    }
-
-    @Operation(summary = "Search the wines")
-    @SecurityRequirements
-    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    FoundProducts search(
-            @Nullable Caller caller, @Valid ProductSearch search, @Valid Paging paging) {
-        if (!ProductQueries.canSortBy(search.sort())) {
-            throw ProblemException.invalid(
-                    "sort",
-                    "must be name, nameKo, price, vintage, newest or available, perhaps with - before it");
-        }
-        if (paging.after() != null && !queries.exists(paging.after())) {
-            throw Paging.unknownAfter();
-        }
-        return queries.find(search, caller != null && caller.isStaff(), paging, clock.instant());
+        this.fields = new ProductFields(json, validator);
     }
 
     @Operation(summary = "Get a wine")
@@ -101,40 +97,52 @@ class ProductController {
     @Operation(summary = "Add a wine")
     @PostMapping
     @TakesIdempotencyKey
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            required = true,
+            content = @Content(schema = @Schema(implementation = NewProduct.class)))
     @ApiResponse(
             responseCode = "201",
             content = @Content(schema = @Schema(implementation = Product.class)))
-    ResponseEntity<?> add(
-            Caller caller, HttpServletRequest request, @Valid @RequestBody NewProduct body) {
-        return idempotency.once(caller, request, body, () -> add(body));
+    ResponseEntity<?> add(Caller caller, HttpServletRequest request, @RequestBody ObjectNode body) {
+        var product = fields.ofRequest(body);
+        return idempotency.once(caller, request, product, () -> add(product));
     }
 
-    private ResponseEntity<Product> add(NewProduct body) {
-        refuse(body.bottling().contradictions());
+    private ResponseEntity<Product> add(NewProduct product) {
+        refuse(product.wine().bottling().contradictions());
         var id = new ProductId(ids.next());
-        products.add(id, body, clock.instant(), SearchTexts.Terms.NOW);
+        products.addAll(Map.of(id, product), clock.instant(), Indexing.NOW);
         reviewing.handle(id, null);
         return ResponseEntity.created(URI.create("/api/products/" + id)).body(found(id));
     }
 
     @Operation(summary = "Change a wine")
     @PatchMapping("/{id}")
-    ChangedProduct change(@PathVariable UUID id, @Valid @RequestBody ProductChange body) {
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            required = true,
+            content = @Content(schema = @Schema(ref = ProductSchemas.CHANGE)))
+    ChangedProduct change(@PathVariable UUID id, @RequestBody ObjectNode body) {
         var productId = new ProductId(id);
-        if (Boolean.TRUE.equals(body.nonVintage())
-                && body.vintage() != null
-                && body.vintage().isPresent()) {
-            throw ProblemException.invalid("nonVintage", "must be false for a wine with a vintage");
-        }
-        transaction.executeWithoutResult(_ -> {
-            if (products.change(productId, body, clock.instant(), SearchTexts.Terms.NOW)) {
-                refuse(found(productId).bottling().contradictions());
-                reviewing.handle(productId, body.forSale());
-            }
-        });
+        var change = new ProductChange(body);
+        refuse(change.refusals());
+        transaction.executeWithoutResult(_ -> apply(productId, change));
         return new ChangedProduct(
                 found(productId),
-                Boolean.FALSE.equals(body.forSale()) ? openOrders.all(productId) : null);
+                Boolean.FALSE.equals(change.forSale()) ? openOrders.all(productId) : null);
+    }
+
+    private void apply(ProductId id, ProductChange change) {
+        var before = rows.lock(List.of(id)).get(id);
+        if (before == null) {
+            throw ProductProblem.notFound(id);
+        }
+        var product = fields.ofRequest(change.applyTo(before));
+        products.changeAll(Map.of(id, product), clock.instant(), Indexing.NOW);
+        refuse(product.wine().bottling().contradictions());
+        if (change.endsPriceCut()) {
+            formerPrices.disown(id);
+        }
+        reviewing.handle(id, change.forSale());
     }
 
     @Operation(summary = "Delete a wine that was never ordered")

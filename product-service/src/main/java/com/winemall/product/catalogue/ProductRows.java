@@ -3,45 +3,46 @@ package com.winemall.product.catalogue;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
+import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
-/// Reads products as rows of a [ProductSheet]: the text of each column that is not empty.
+/// Reads what the merchant has entered about products, without loading entities.
 @Repository
-class ProductRows {
+public class ProductRows {
+
+    /// The columns of the product `p` that [#wine] and [#translations] read.
+    static final String WINE = asJson(Wine.class) + " as wine, p.translations";
 
     private static final String SELECT =
             """
-            select id, name, producer, type, country, nullif(region, '') as region,
-                   nullif(array_to_string(grapes, '; '), '') as grapes, vintage,
-                   (non_vintage and vintage is null)::text as "nonVintage",
-                   bottle_ml as "bottleMl", pack_size as "packSize", lwin, case when abv > 0 or not abv_unknown then trim_scale(abv) end as abv,
+            select p.id, %s, %s as policy,
+                   (select for_sale from stock where product_id = p.id) as for_sale
+            from product p
+            """
+                    .formatted(WINE, asJson(StockPolicy.class));
 
-                   price, null as "initialStock", reorder_point as "reorderPoint",
-                   reorder_quantity as "reorderQuantity", advertised::text as advertised,
-                   ad_manager_email as "adManagerEmail",
-                   stock_manager_email as "stockManagerEmail", description, name_ko as "nameKo",
-                   producer_ko as "producerKo", description_ko as "descriptionKo", sku, barcode,
-                   tasting_note as "tastingNote", tasting_note_ko as "tastingNoteKo",
-                   nullif(array_to_string(pairings, '; '), '') as pairings,
-                   nullif(scores, '[]') as scores,
-                   (select for_sale::text from stock where product_id = product.id) as "forSale"
-            from product
-            """;
-
-    static final int BATCH = 1_000;
+    private static final TypeReference<Map<String, Map<String, String>>> BY_LANGUAGE =
+            new TypeReference<>() {};
 
     private final JdbcClient jdbc;
 
@@ -50,33 +51,17 @@ class ProductRows {
     }
 
     /// @param after the id of the last one that was read; null to begin
-    List<Map<String, String>> next(@Nullable String after, int max) {
-        return jdbc.sql(
-                        SELECT
-                                + """
-                                where :after::uuid is null or id > :after::uuid
-                                order by id
-                                limit :max
-                                """)
-                .param("after", after)
-                .param("max", max)
-                .query(ProductRows::cells)
-                .list();
-    }
-
-    /// Reads all products in batches, so that the driver does not hold them all a second time.
-    KnownWines known() {
-        var known = new KnownWines();
-        for (var batch = next(null, BATCH);
-                !batch.isEmpty();
-                batch = next(batch.getLast().get(ProductSheet.ID), BATCH)) {
-            batch.forEach(known::add);
-        }
-        return known;
+    public SequencedMap<ProductId, NewProduct> next(@Nullable ProductId after, int max) {
+        return read(
+                jdbc.sql(
+                                SELECT
+                                        + "where :after::uuid is null or id > :after::uuid order by id limit :max")
+                        .param("after", after == null ? null : after.toString())
+                        .param("max", max));
     }
 
     /// Returns those of the SKUs that a product has.
-    Set<String> takenSkus(List<String> skus) {
+    public Set<String> takenSkus(List<String> skus) {
         return Set.copyOf(
                 jdbc.sql("select sku from product where sku = any(:skus::text[])")
                         .param("skus", skus.toArray(String[]::new))
@@ -85,31 +70,56 @@ class ProductRows {
     }
 
     /// Reads these products and locks them until the transaction ends. Unknown ids are left out.
-    ///
-    /// @return by id
     @Transactional(propagation = Propagation.MANDATORY)
-    public Map<String, Map<String, String>> lock(Collection<ProductId> ids) {
-        return jdbc
-                .sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update")
+    public Map<ProductId, NewProduct> lock(Collection<ProductId> ids) {
+        // A statement that waits for the lock would read the stock as it was before the wait.
+        jdbc.sql("select from product where id = any(:ids::uuid[]) order by id for no key update")
                 .param("ids", texts(ids, ProductId::value))
-                .query(ProductRows::cells)
-                .list()
-                .stream()
-                .collect(
-                        Collectors.toMap(
-                                cells -> Objects.requireNonNull(cells.get(ProductSheet.ID)),
-                                cells -> cells));
+                .query()
+                .listOfRows();
+        return read(
+                jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
+                        .param("ids", texts(ids, ProductId::value)));
     }
 
-    private static Map<String, String> cells(ResultSet row, int number) throws SQLException {
-        Map<String, String> cells = new LinkedHashMap<>();
-        for (var column : ProductSheet.COLUMNS) {
-            var cell = row.getString(column);
-            if (cell != null) {
-                cells.put(column, cell);
-            }
-        }
-        cells.computeIfPresent(ProductSheet.SCORES, (_, json) -> Scores.cell(Scores.ofJson(json)));
-        return cells;
+    private static SequencedMap<ProductId, NewProduct> read(JdbcClient.StatementSpec query) {
+        SequencedMap<ProductId, NewProduct> products = new LinkedHashMap<>();
+        query.query(
+                (RowCallbackHandler)
+                        row ->
+                                products.put(
+                                        new ProductId(row.getObject("id", UUID.class)),
+                                        product(row)));
+        return products;
+    }
+
+    private static NewProduct product(ResultSet row) throws SQLException {
+        return new NewProduct(
+                wine(row),
+                translations(row),
+                JsonMapper.shared().readValue(row.getString("policy"), StockPolicy.class),
+                new NewProduct.Availability(0, row.getBoolean("for_sale")));
+    }
+
+    static Wine wine(ResultSet row) throws SQLException {
+        return JsonMapper.shared().readValue(row.getString("wine"), Wine.class);
+    }
+
+    static Translations translations(ResultSet row) throws SQLException {
+        return new Translations(
+                JsonMapper.shared().readValue(row.getString("translations"), BY_LANGUAGE));
+    }
+
+    /// Returns an SQL expression for the JSON of a record whose fields are columns of `p`.
+    private static String asJson(Class<? extends Record> type) {
+        return Stream.of(type.getRecordComponents())
+                .map(field -> "'%s', %s".formatted(field.getName(), column(field)))
+                .collect(Collectors.joining(", ", "json_build_object(", ")"));
+    }
+
+    /// A decimal is read as 12.5 or 20, not as 12.50 or 20.00.
+    private static String column(RecordComponent field) {
+        var column = "p." + JdbcUtils.convertPropertyNameToUnderscoreName(field.getName());
+        return field.getType() == BigDecimal.class ? "trim_scale(" + column + ")" : column;
     }
 }

@@ -7,6 +7,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
+import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.starter.web.ProblemException;
 import jakarta.persistence.EntityManager;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -22,12 +24,12 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Adds and changes products.
 @Repository
-class Products {
+public class Products {
 
     private final CatalogueEntries entries;
     private final EntityManager entityManager;
     private final JdbcClient jdbc;
-    private final SearchTexts searchTexts;
+    private final ApplicationEventPublisher events;
     private final FormerPrices formerPrices;
     private final Commitments commitments;
 
@@ -35,28 +37,23 @@ class Products {
             CatalogueEntries entries,
             EntityManager entityManager,
             JdbcClient jdbc,
-            SearchTexts searchTexts,
+            ApplicationEventPublisher events,
             FormerPrices formerPrices,
             Commitments commitments) {
         this.entries = entries;
         this.entityManager = entityManager;
         this.jdbc = jdbc;
-        this.searchTexts = searchTexts;
+        this.events = events;
         this.formerPrices = formerPrices;
         this.commitments = commitments;
     }
 
-    /// Adds a product with its stock and the stock's first movement.
+    /// Adds products with their stock and its first movement, with the same few statements for any
+    /// number of them.
     ///
-    /// @throws ProblemException if another product has its `sku`
+    /// @throws ProblemException if another product has the `sku` of one
     @Transactional(propagation = Propagation.MANDATORY)
-    public void add(ProductId id, NewProduct product, Instant now, SearchTexts.Terms terms) {
-        addAll(Map.of(id, product), now, terms);
-    }
-
-    /// Like [#add], with the same few statements for any number of products.
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void addAll(Map<ProductId, NewProduct> products, Instant now, SearchTexts.Terms terms) {
+    public void addAll(Map<ProductId, NewProduct> products, Instant now, Indexing indexing) {
         if (products.isEmpty()) {
             return;
         }
@@ -65,7 +62,7 @@ class Products {
                 added.stream()
                         .map(it -> new CatalogueEntry(it.getKey(), it.getValue(), now))
                         .toList());
-        searchTexts.addFor(products, terms);
+        events.publishEvent(new ProductsStored(products, true, indexing));
         jdbc.sql(
                         """
                         with added as (
@@ -76,29 +73,20 @@ class Products {
                         select product_id, 'INITIAL', on_hand, 'initial', :now from added
                         """)
                 .param("ids", texts(added, Map.Entry::getKey))
-                .param("units", ints(added, it -> it.getValue().initialStock()))
-                .param("forSale", booleans(added, it -> it.getValue().startsOnSale()))
+                .param("units", ints(added, it -> it.getValue().availability().initialStock()))
+                .param("forSale", booleans(added, it -> it.getValue().availability().forSale()))
                 .param("now", utc(now))
                 .update();
     }
 
-    /// @return false if there is no such product
+    /// Gives new values to products that [ProductRows#lock] has read. Their stock is not affected.
+    ///
     /// @throws ProblemException if another product has that `sku`, or if the change would make
     ///   another wine of one that is offered or ordered
     @Transactional(propagation = Propagation.MANDATORY)
-    public boolean change(
-            ProductId id, ProductChange change, Instant now, SearchTexts.Terms terms) {
-        return changeAll(Map.of(id, change), now, terms) > 0;
-    }
-
-    /// Like [#change], for any number of products.
-    ///
-    /// @return how many of them exist
-    @Transactional(propagation = Propagation.MANDATORY)
-    public int changeAll(
-            Map<ProductId, ProductChange> changes, Instant now, SearchTexts.Terms terms) {
+    public void changeAll(Map<ProductId, NewProduct> changes, Instant now, Indexing indexing) {
         if (changes.isEmpty()) {
-            return 0;
+            return;
         }
         var found =
                 entries.findLockedByIdInOrderById(
@@ -106,29 +94,23 @@ class Products {
         Map<ProductId, Long> endedPrices = new HashMap<>();
         for (var entry : found) {
             var id = new ProductId(entry.getId());
-            long priceBefore = entry.price();
-            var bottlingBefore = entry.bottling();
-            entry.apply(Objects.requireNonNull(changes.get(id)), now);
-            requireSameWine(id, bottlingBefore.differencesTo(entry.bottling()));
-            if (entry.price() != priceBefore) {
+            long priceBefore = entry.wine().price();
+            var bottlingBefore = entry.wine().bottling();
+            entry.changeTo(Objects.requireNonNull(changes.get(id)), now);
+            requireSameWine(id, bottlingBefore.differencesTo(entry.wine().bottling()));
+            if (entry.wine().price() != priceBefore) {
                 endedPrices.put(id, priceBefore);
             }
         }
         store(found);
         formerPrices.add(endedPrices, now);
-        changes.forEach((id, change) -> {
-            if (change.priceBefore() != null) {
-                formerPrices.disown(id);
-            }
-        });
         formerPrices.offeredFrom(
                 changes.entrySet().stream()
-                        .filter(it -> Boolean.TRUE.equals(it.getValue().forSale()))
+                        .filter(it -> it.getValue().availability().forSale())
                         .map(Map.Entry::getKey)
                         .toList(),
                 now);
-        searchTexts.refresh(changes.keySet(), terms);
-        return found.size();
+        events.publishEvent(new ProductsStored(changes, false, indexing));
     }
 
     /// Writes the rows at once, because the SQL that follows reads them or refers to them.
@@ -139,7 +121,7 @@ class Products {
             // Ids are new, so the sku is the only key that can be taken.
             throw ProblemException.invalid(
                     "sku",
-                    (changed.size() == 1 ? changed.getFirst().sku() : "one of them")
+                    (changed.size() == 1 ? changed.getFirst().wine().sku() : "one of them")
                             + " is the number of another wine");
         }
         // An import stores thousands of entries, and each flush would check all earlier ones again.

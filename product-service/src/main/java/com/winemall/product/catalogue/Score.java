@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param critic a person or a publication
 /// @param outOf the top of the critic's scale, such as 20 or 5; if absent, 100
-record Score(
+public record Score(
         @NotBlank @Size(max = 60) @Pattern(regexp = "[^;]*", message = "must not have a semicolon")
                 String critic,
         @NotNull @DecimalMin("0") @Digits(integer = 3, fraction = 2) BigDecimal points,
         @Nullable @Min(1) @Max(Score.USUAL_SCALE) Integer outOf) {
 
-    static final int USUAL_SCALE = 100;
+    public static final int USUAL_SCALE = 100;
 
-    Score {
+    public Score {
         outOf = Objects.requireNonNullElse(outOf, USUAL_SCALE);
     }
 

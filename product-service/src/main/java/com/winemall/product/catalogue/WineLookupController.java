@@ -24,14 +24,14 @@ class WineLookupController implements WineLookupApi {
 
     @Override
     public WineLookup one(UUID id) {
-        var wine =
+        var product =
                 queries.find(new ProductId(id), clock.instant())
                         .orElseThrow(() -> ProductProblem.notFound(id));
         return new WineLookup(
-                wine.id(),
-                LocalizedText.of(wine.title(), wine.titleKo()),
-                wine.price(),
-                wine.packSize(),
-                wine.forSale());
+                product.id(),
+                product.titles(),
+                product.wine().price(),
+                product.wine().packSize(),
+                product.forSale());
     }
 }

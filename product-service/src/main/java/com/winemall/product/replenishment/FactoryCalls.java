@@ -147,13 +147,13 @@ class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
                                                 request.productId(),
                                                 version,
                                                 request.id(),
-                                                failure.name(),
+                                                failure.title().en(),
                                                 request.quantity(),
                                                 failure.attempts(),
                                                 reason,
                                                 failure.stockManagerEmail(),
                                                 now,
-                                                failure.nameKo())));
+                                                failure.title().ko())));
                         deadLetters.add(message(request), CONSUMER, reason, failure.attempts());
                         logged(Level.ERROR, request)
                                 .addKeyValue("reason", reason)

@@ -7,8 +7,7 @@ import java.time.Clock;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Opens a failed request again when an operator redrives its dead letter. Version 1 also sends new
-/// requests to this topic. Those need no action here, because their rows become due anyway.
+/// Opens a failed request again when an operator redrives its dead letter.
 @Component
 class ReplenishmentListener extends BatchListener<RequestReplenishment> {
 

@@ -4,8 +4,10 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.product.Titles;
 import com.winemall.product.replenishment.DeliveryController.DeliveryNotice;
 import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.product.stock.ReceiveStockHandler.Outcome;
@@ -150,12 +152,16 @@ class Replenishments {
                             updated_at = :now
                         from product p
                         where it.id = :id and it.status = 'OPEN' and p.id = it.product_id
-                        returning p.title as name, p.title_ko as name_ko, it.attempts, p.stock_manager_email
+                        returning p.title, it.attempts, p.stock_manager_email
                         """)
                 .param("id", id.value())
                 .param("error", error)
                 .param("now", utc(now))
-                .query(Failure.class)
+                .query((row, _) ->
+                        new Failure(
+                                Titles.ofJson(row.getString("title")),
+                                row.getInt("attempts"),
+                                row.getString("stock_manager_email")))
                 .optional();
     }
 
@@ -293,6 +299,6 @@ class Replenishments {
                 .update();
     }
 
-    /// @param name of the product
-    record Failure(String name, String nameKo, int attempts, @Nullable String stockManagerEmail) {}
+    /// @param title of the product
+    record Failure(LocalizedText title, int attempts, @Nullable String stockManagerEmail) {}
 }

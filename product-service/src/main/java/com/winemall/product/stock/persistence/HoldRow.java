@@ -5,10 +5,10 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.product.Titles;
 import com.winemall.product.stock.Hold;
 import com.winemall.product.stock.Hold.State;
 import java.sql.ResultSet;
@@ -16,7 +16,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A hold as a row of `stock_hold`, with one column for each value that any state has.
@@ -35,9 +34,9 @@ record HoldRow(
 
     static final String COLUMNS =
             """
-            order_id, product_id, customer_id, event_id, command_id, quantity, state, name,
+            order_id, product_id, customer_id, event_id, command_id, quantity, state, title,
             unit_price, expires_at, line_seq, announced_position, wait_until, hold_when_served,
-            reason, available, given_back, written_off, name_ko
+            reason, available, given_back, written_off
             """;
 
     static HoldRow of(Hold hold) {
@@ -67,14 +66,14 @@ record HoldRow(
         };
     }
 
-    @Nullable String title(Function<LocalizedText, String> language) {
-        return hold.title() == null ? null : language.apply(hold.title());
+    @Nullable String title() {
+        return hold.title() == null ? null : Titles.json(hold.title());
     }
 
     static Hold read(ResultSet row, int number) throws SQLException {
         var customer = row.getObject("customer_id", UUID.class);
         var event = row.getObject("event_id", UUID.class);
-        var name = row.getString("name");
+        var title = row.getString("title");
         return new Hold(
                 new OrderId(row.getObject("order_id", UUID.class)),
                 new ProductId(row.getObject("product_id", UUID.class)),
@@ -82,7 +81,7 @@ record HoldRow(
                 customer == null ? null : new CustomerId(customer),
                 event == null ? null : new SaleId(event),
                 row.getInt("quantity"),
-                name == null ? null : LocalizedText.of(name, row.getString("name_ko")),
+                title == null ? null : Titles.ofJson(title),
                 row.getLong("unit_price"),
                 row.getObject("line_seq") != null,
                 state(row));

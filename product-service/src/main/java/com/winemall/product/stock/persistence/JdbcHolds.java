@@ -5,7 +5,6 @@ import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Hold;
@@ -93,21 +92,20 @@ class JdbcHolds {
                         """
                         insert into stock_hold (
                             order_id, product_id, customer_id, event_id, command_id, quantity,
-                            state, name, unit_price, expires_at, line_seq, announced_position,
-                            wait_until, hold_when_served, reason, available, given_back, written_off, name_ko, created_at, updated_at)
+                            state, title, unit_price, expires_at, line_seq, announced_position,
+                            wait_until, hold_when_served, reason, available, given_back, written_off, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
                             :orders::uuid[], :products::uuid[], :customers::uuid[], :events::uuid[],
                             :commands::text[], :quantities::integer[], :states::text[],
-                            :names::text[], :prices::bigint[], :expiries::timestamptz[],
+                            :titles::jsonb[], :prices::bigint[], :expiries::timestamptz[],
                             :places::bigint[], :positions::integer[], :waits::timestamptz[],
                             :holdsWhenServed::bigint[], :reasons::text[], :availables::integer[],
-                            :givenBacks::integer[], :writtenOffs::integer[], :namesKo::text[])
+                            :givenBacks::integer[], :writtenOffs::integer[])
                         on conflict (order_id, product_id) do update
                         set quantity = excluded.quantity, state = excluded.state,
                             event_id = excluded.event_id,
-                            name = excluded.name,
-                            name_ko = excluded.name_ko,
+                            title = excluded.title,
                             unit_price = excluded.unit_price,
                             expires_at = excluded.expires_at,
                             reason = excluded.reason,
@@ -124,8 +122,7 @@ class JdbcHolds {
                 .param("commands", texts(rows, row -> row.hold().commandId()))
                 .param("quantities", ints(rows, row -> row.hold().quantity()))
                 .param("states", texts(rows, HoldRow::state))
-                .param("names", texts(rows, row -> row.title(LocalizedText::en)))
-                .param("namesKo", texts(rows, row -> row.title(LocalizedText::ko)))
+                .param("titles", texts(rows, HoldRow::title))
                 .param("prices", longs(rows, row -> row.hold().unitPrice()))
                 .param("expiries", texts(rows, HoldRow::expiresAt))
                 .param("places", texts(rows, HoldRow::sequence))

@@ -5,10 +5,10 @@ import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.product.Titles;
 import com.winemall.product.stock.Hold;
 import com.winemall.product.stock.Movement;
 import com.winemall.product.stock.Reorder;
@@ -67,7 +67,7 @@ class JdbcStocks implements Stocks {
     private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> events) {
         return jdbc.sql(
                         """
-                        select s.product_id, p.title, p.title_ko, p.pack_size, p.price,
+                        select s.product_id, p.title, p.pack_size, p.price,
                                s.on_hand, s.held, s.waiting,
                                s.open_units, s.for_sale, s.line_seq, s.version, p.reorder_quantity,
                                coalesce(p.reorder_point, -1) as reorder_point
@@ -269,7 +269,7 @@ class JdbcStocks implements Stocks {
         var reorderQuantity = row.getObject("reorder_quantity", Integer.class);
         return new Stock(
                         new ProductId(row.getObject("product_id", UUID.class)),
-                        new LocalizedText(row.getString("title_ko"), row.getString("title")),
+                        Titles.ofJson(row.getString("title")),
                         row.getLong("price"),
                         row.getInt("on_hand"),
                         row.getInt("held"),

@@ -1,0 +1,63 @@
+package com.winemall.product.catalogue;
+
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A field of requests and a column of files, as a record of [NewProduct] declares it.
+///
+/// @param name that of the declaration, or of one of its [Translations]
+public record ProductField(String name, RecordComponent declaration) {
+
+    public static final List<ProductField> ALL =
+            Stream.of(Wine.class, StockPolicy.class, NewProduct.Availability.class)
+                    .flatMap(type -> Stream.of(type.getRecordComponents()))
+                    .flatMap(it ->
+                            Translations.namesOf(it.getName()).stream()
+                                    .map(name -> new ProductField(name, it)))
+                    .toList();
+
+    static Optional<ProductField> named(String name) {
+        return ALL.stream().filter(field -> field.name.equals(name)).findFirst();
+    }
+
+    public boolean isList() {
+        return declaration.getType() == List.class;
+    }
+
+    boolean isTranslation() {
+        return !name.equals(declaration.getName());
+    }
+
+    boolean isInAnswers() {
+        return declaration.getDeclaringRecord() == Wine.class;
+    }
+
+    boolean isRequired() {
+        return !isTranslation() && (has(NotNull.class) || has(NotBlank.class));
+    }
+
+    boolean isNullable() {
+        return isTranslation()
+                || declaration.getAnnotatedType().isAnnotationPresent(Nullable.class);
+    }
+
+    /// Receipts and corrections change the stock.
+    boolean isChangeable() {
+        return !name.equals("initialStock");
+    }
+
+    /// Whether a change accepts `null`. A text that is not nullable then becomes empty.
+    boolean isRemovable() {
+        return isNullable() || (declaration.getType() == String.class && !isRequired());
+    }
+
+    boolean has(Class<? extends Annotation> constraint) {
+        return declaration.getAccessor().isAnnotationPresent(constraint);
+    }
+}

@@ -1,0 +1,115 @@
+package com.winemall.product.catalogue;
+
+import static java.util.Objects.requireNonNull;
+
+import com.winemall.contracts.Language;
+import io.swagger.v3.core.util.AnnotationsUtils;
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.SpecVersion;
+import io.swagger.v3.oas.models.media.JsonSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import jakarta.validation.constraints.NotBlank;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springframework.stereotype.Component;
+
+/// Describes each [ProductField] in the OpenAPI document. springdoc gives a record one schema, but
+/// a field of a wine is required, nullable and constrained differently in a new product, a change
+/// and an answer.
+///
+/// The document names only the Korean translations, so that it does not depend on the languages of
+/// an installation.
+@Component
+public class ProductSchemas implements OpenApiCustomizer {
+
+    static final String CHANGE = "ProductChange";
+
+    private static final List<ProductField> DESCRIBED =
+            ProductField.ALL.stream()
+                    .filter(it ->
+                            !it.isTranslation()
+                                    || it.name()
+                                            .equals(
+                                                    Language.KOREAN.field(it.declaration().getName())))
+                    .toList();
+
+    @Override
+    public void customise(OpenAPI document) {
+        var declared = schema(document, "NewProduct");
+        Schema<?> added = new JsonSchema().typesItem("object");
+        Schema<?> change = new JsonSchema().typesItem("object");
+        var answers = List.of(schema(document, "Product"), schema(document, "ChangedProduct"));
+        for (var field : DESCRIBED) {
+            Schema<?> value =
+                    requireNonNull(declared.getProperties().get(field.declaration().getName()));
+            add(
+                    added,
+                    field.name(),
+                    field.isRequired() ? value : optional(field, value),
+                    field.isRequired());
+            if (field.isChangeable()) {
+                add(
+                        change,
+                        field.name(),
+                        field.isRemovable() ? unconstrained(value, true) : optional(field, value),
+                        false);
+            }
+            if (field.isInAnswers()) {
+                answers.forEach(it ->
+                        add(it, field.name(), unconstrained(value, field.isNullable()), true));
+            }
+        }
+        add(
+                change,
+                ProductChange.PRICE_BEFORE,
+                new JsonSchema().typesItem("integer").typesItem("null").format("int64"),
+                false);
+        answers.forEach(it -> add(it, "titleKo", new JsonSchema().typesItem("string"), true));
+        document.schema("NewProduct", added).schema(CHANGE, change);
+    }
+
+    private static Schema<?> schema(OpenAPI document, String name) {
+        return requireNonNull(document.getComponents().getSchemas().get(name));
+    }
+
+    private static void add(Schema<?> object, String name, Schema<?> value, boolean isRequired) {
+        object.addProperty(name, value);
+        if (isRequired && (object.getRequired() == null || !object.getRequired().contains(name))) {
+            object.addRequiredItem(name);
+        }
+    }
+
+    /// Describes a value that a request may leave out.
+    private static Schema<?> optional(ProductField field, Schema<?> value) {
+        Schema<?> copy = AnnotationsUtils.clone(value, true);
+        copy.setTypes(types(value, false));
+        return field.has(NotBlank.class)
+                ? copy.minLength(0).pattern("^(?:" + Wine.NOT_BLANK + ")$")
+                : copy;
+    }
+
+    private static <T> Schema<?> unconstrained(Schema<T> value, boolean isNullable) {
+        if (value.get$ref() != null) {
+            return value;
+        }
+        var plain = new Schema<T>(SpecVersion.V31);
+        plain.setTypes(types(value, isNullable));
+        plain.setEnum(value.getEnum());
+        plain.setFormat(plain.getTypes().contains("string") ? null : value.getFormat());
+        return value.getItems() == null
+                ? plain
+                : plain.items(unconstrained(value.getItems(), false));
+    }
+
+    private static Set<String> types(Schema<?> value, boolean isNullable) {
+        Set<String> types = new LinkedHashSet<>(value.getTypes());
+        if (isNullable) {
+            types.add("null");
+        } else {
+            types.remove("null");
+        }
+        return types;
+    }
+}

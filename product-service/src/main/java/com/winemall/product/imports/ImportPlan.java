@@ -1,0 +1,281 @@
+package com.winemall.product.imports;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.product.catalogue.Translations;
+import com.winemall.product.imports.ImportRemark.Code;
+import com.winemall.product.imports.ImportResult.ChangedCell;
+import com.winemall.product.imports.PlannedRow.Outcome;
+import com.winemall.starter.FreshIds;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides what each row of a list would do: which wine it means, and whether it adds that wine,
+/// changes it, or is left out. It stores nothing.
+final class ImportPlan {
+
+    /// What another vintage or size takes from the wine whose number it has, if its row lacks them.
+    private static final List<String> INHERITED =
+            Stream.of(
+                            "name",
+                            "producer",
+                            "type",
+                            "country",
+                            "region",
+                            "grapes",
+                            "vintage",
+                            "nonVintage",
+                            "bottleMl",
+                            "packSize")
+                    .flatMap(field -> Translations.namesOf(field).stream())
+                    .toList();
+
+    private final KnownWines known;
+    private final ImportRules rules;
+    private final FreshIds ids;
+    private final ImportMode mode;
+    private final Map<String, String> defaults;
+
+    /// The number of the row that means a wine, by the wine's id.
+    private final Map<String, Integer> firstRows = new HashMap<>();
+
+    private final List<PlannedRow> rows = new ArrayList<>();
+
+    private ImportPlan(WineList list, KnownWines known, ImportRules rules, FreshIds ids) {
+        this.known = known;
+        this.rules = rules;
+        this.ids = ids;
+        this.mode = list.mode();
+        this.defaults = list.options().cells();
+    }
+
+    /// @param known is changed: it gets the wines that the list adds
+    static List<PlannedRow> of(WineList list, KnownWines known, ImportRules rules, FreshIds ids) {
+        var plan = new ImportPlan(list, known, rules, ids);
+        list.forEachRow(row -> plan.rows.add(row.hasId() ? plan.withId(row) : plan.withoutId(row)));
+        return plan.rows;
+    }
+
+    private PlannedRow withId(SheetRow row) {
+        List<ImportRemark> remarks = new ArrayList<>(row.remarks());
+        var wine = known.withId(row.text(ProductSheet.ID));
+        if (wine == null) {
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.ID,
+                            Code.UNKNOWN_ID,
+                            row.text(ProductSheet.ID),
+                            "is not that of a wine"));
+            return PlannedRow.leftOut(row.number(), row.cells(), remarks);
+        }
+        var stock = row.text(ProductSheet.INITIAL_STOCK);
+        if (!stock.isEmpty() && mode == ImportMode.ALL_OR_NOTHING) {
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.INITIAL_STOCK,
+                            Code.INVALID,
+                            stock,
+                            "is only for new wines; enter a receipt or a correction"));
+        }
+        return change(row, new HashMap<>(row.cells()), wine, remarks);
+    }
+
+    private PlannedRow withoutId(SheetRow row) {
+        List<ImportRemark> remarks = new ArrayList<>(row.remarks());
+        // An empty cell keeps the stored value, because a supplier's list leaves out what only the
+        // merchant knows.
+        Map<String, String> cells = new HashMap<>(row.cells());
+        cells.values().removeIf(String::isEmpty);
+        var sibling = mode == ImportMode.ROW_BY_ROW ? sibling(cells) : null;
+        if (sibling != null) {
+            return otherBottling(row, cells, sibling, remarks);
+        }
+        return addOrChange(row, cells, find(cells), remarks);
+    }
+
+    /// Returns the wine that has the row's SKU, if the row is another vintage or size of it.
+    private @Nullable Map<String, String> sibling(Map<String, String> cells) {
+        return known.withSku(KnownWines.sku(cells)).stream()
+                .filter(wine ->
+                        !KnownWines.otherBottling(wine, cells).isEmpty()
+                                && !KnownWines.isOtherWine(wine, cells))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Gives the row a number that follows from its SKU and its bottling, such as `EX-1-2020`, so
+    /// that the next list finds the same wine again. The merchant may also have added that wine
+    /// already, under any number.
+    private PlannedRow otherBottling(
+            SheetRow row,
+            Map<String, String> cells,
+            Map<String, String> sibling,
+            List<ImportRemark> remarks) {
+        var number = sibling.get("sku") + "-" + KnownWines.otherBottling(sibling, cells);
+        boolean hasVintage = cells.containsKey("vintage") || cells.containsKey("nonVintage");
+        Map<String, String> completed = new HashMap<>(sibling);
+        completed.keySet().retainAll(INHERITED);
+        if (hasVintage) {
+            completed.keySet().removeAll(Set.of("vintage", "nonVintage"));
+        }
+        completed.putAll(cells);
+        completed.remove("sku");
+        var found = known.withSku(number).isEmpty() ? find(completed) : known.withSku(number);
+        if (!found.isEmpty()) {
+            cells.remove("sku");
+            return addOrChange(row, cells, found, remarks);
+        }
+        completed.put("sku", number);
+        remarks.add(
+                ImportRemark.of(
+                        "sku",
+                        Code.NEW_NUMBER,
+                        number,
+                        "is that of another vintage or size, so this wine is added as " + number));
+        return add(row, completed, remarks);
+    }
+
+    /// The producer and the size for the whole list count here, because the wines that an earlier
+    /// import of the list has added have them.
+    private List<Map<String, String>> find(Map<String, String> cells) {
+        Map<String, String> identity = new HashMap<>(cells);
+        identity.putIfAbsent(
+                "producer", defaults.getOrDefault("producer", cells.getOrDefault("name", "")));
+        identity.computeIfAbsent("bottleMl", defaults::get);
+        return known.find(identity);
+    }
+
+    private PlannedRow addOrChange(
+            SheetRow row,
+            Map<String, String> cells,
+            List<Map<String, String>> found,
+            List<ImportRemark> remarks) {
+        if (found.isEmpty()) {
+            return add(row, cells, remarks);
+        }
+        if (found.size() > 1) {
+            var candidates = found.stream().map(ImportPlan::idOf).toList();
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.ID,
+                            Code.AMBIGUOUS,
+                            "",
+                            "is needed: the shop has this wine as " + candidates));
+            return PlannedRow.leftOut(row.number(), cells, remarks);
+        }
+        if (mode == ImportMode.ROW_BY_ROW && KnownWines.isOtherWine(found.getFirst(), cells)) {
+            remarks.add(ImportRules.otherWine("name", found.getFirst()));
+            return PlannedRow.leftOut(row.number(), cells, remarks);
+        }
+        return change(row, cells, found.getFirst(), remarks);
+    }
+
+    private PlannedRow add(SheetRow row, Map<String, String> cells, List<ImportRemark> remarks) {
+        defaults.forEach(cells::putIfAbsent);
+        if (mode == ImportMode.ROW_BY_ROW) {
+            cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
+            if (cells.containsKey("name")
+                    && cells.putIfAbsent("producer", cells.get("name")) == null) {
+                remarks.add(
+                        ImportRemark.of(
+                                "producer",
+                                Code.NO_PRODUCER,
+                                "",
+                                "is missing, so the wine's name is taken"));
+            }
+        }
+        var id = new ProductId(ids.next());
+        cells.put(ProductSheet.ID, id.toString());
+        var step = new ImportStep(row.number(), id, true, false, Map.copyOf(cells));
+        if (rules.apply(step, null, remarks) == null) {
+            return PlannedRow.leftOut(row.number(), cells, remarks);
+        }
+        known.add(step.cells());
+        firstRows.put(id.toString(), row.number());
+        return new PlannedRow(
+                row.number(), Outcome.CREATED, step.cells(), step, List.of(), remarks);
+    }
+
+    private PlannedRow change(
+            SheetRow row,
+            Map<String, String> cells,
+            Map<String, String> wine,
+            List<ImportRemark> remarks) {
+        var first = firstRows.get(idOf(wine));
+        if (first != null) {
+            remarks.add(
+                    ImportRemark.of(
+                            row.hasId() ? ProductSheet.ID : "name",
+                            Code.DUPLICATE,
+                            first.toString(),
+                            "is the same wine as in row " + first));
+            return PlannedRow.leftOut(row.number(), wine, remarks);
+        }
+        remarks.removeIf(remark -> row.repeats(wine, remark.field()));
+        keepOnlyChanges(row, cells, wine);
+        var stock = cells.remove(ProductSheet.INITIAL_STOCK);
+        if (stock != null && !stock.equals("0")) {
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.INITIAL_STOCK,
+                            Code.STOCK_KEPT,
+                            stock,
+                            "is not added, because the shop has this wine already; enter a receipt"));
+        }
+        if (!known.withSku(KnownWines.sku(cells)).isEmpty()) {
+            var holder = known.withSku(KnownWines.sku(cells)).getFirst();
+            remarks.add(
+                    ImportRemark.of(
+                            "sku",
+                            Code.OTHER_WINE,
+                            KnownWines.label(holder),
+                            "is that of another wine"));
+        }
+        var step =
+                new ImportStep(
+                        row.number(),
+                        new ProductId(UUID.fromString(idOf(wine))),
+                        false,
+                        row.hasId(),
+                        Map.copyOf(cells));
+        var product = cells.isEmpty() ? null : rules.apply(step, wine, remarks);
+        if (ImportRemark.hasFault(remarks)) {
+            return PlannedRow.leftOut(row.number(), wine, remarks);
+        }
+        firstRows.put(idOf(wine), row.number());
+        if (!KnownWines.sku(cells).isEmpty()) {
+            known.addSku(KnownWines.sku(cells), wine);
+        }
+        var changes = product == null ? List.<ChangedCell>of() : rules.changes(wine, product);
+        return changes.isEmpty()
+                ? new PlannedRow(row.number(), Outcome.UNCHANGED, wine, null, changes, remarks)
+                : new PlannedRow(row.number(), Outcome.CHANGED, wine, step, changes, remarks);
+    }
+
+    /// Removes the cells that say what the shop has already, so that the step does not undo what
+    /// staff change while the import runs.
+    private static void keepOnlyChanges(
+            SheetRow row, Map<String, String> cells, Map<String, String> wine) {
+        cells.entrySet()
+                .removeIf(cell ->
+                        cell.getValue().equals(wine.getOrDefault(cell.getKey(), ""))
+                                || row.repeats(wine, cell.getKey()));
+        cells.remove(ProductSheet.FOR_SALE, "");
+        if (KnownWines.sku(cells).equals(KnownWines.sku(wine))) {
+            cells.remove("sku");
+        }
+        if (KnownWines.barcode(cells).equals(KnownWines.barcode(wine))) {
+            cells.remove("barcode");
+        }
+    }
+
+    private static String idOf(Map<String, String> wine) {
+        return Objects.requireNonNull(wine.get(ProductSheet.ID));
+    }
+}

@@ -1,0 +1,66 @@
+package com.winemall.product.imports;
+
+import com.winemall.starter.FreshIds;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Plans the import of a list of wines, and shows it, stores it at once, or starts it in the
+/// background (ADR 64).
+@Component
+class ImportProducts {
+
+    private final ProductSheet sheet;
+    private final ImportRules rules;
+    private final ImportWriter writer;
+    private final ImportJobs jobs;
+    private final FreshIds ids;
+
+    ImportProducts(
+            ProductSheet sheet,
+            ImportRules rules,
+            ImportWriter writer,
+            ImportJobs jobs,
+            FreshIds ids) {
+        this.sheet = sheet;
+        this.rules = rules;
+        this.writer = writer;
+        this.jobs = jobs;
+        this.ids = ids;
+    }
+
+    /// Returns what each row would do now. It locks and stores nothing.
+    public List<PlannedRow> plan(WineList list) {
+        return ImportPlan.of(list, sheet.known(), rules, ids);
+    }
+
+    /// @return empty if another import is running
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Optional<ImportJob> start(WineList list) {
+        return jobs.takeTurn() ? Optional.of(jobs.add(plan(list))) : Optional.empty();
+    }
+
+    /// Stores all rows. If the result is a refusal, the caller has to roll the transaction back.
+    ///
+    /// @return empty if another import is running
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Optional<ImportResult> storeAll(WineList list) {
+        if (!jobs.takeTurn()) {
+            return Optional.empty();
+        }
+        var planned = plan(list);
+        var result = ImportResult.of(planned, list.file().columnsLeftOut(), false);
+        if (result instanceof ImportResult.Imported) {
+            var steps = PlannedRow.steps(planned);
+            for (var batch : ImportWriter.batches(steps)) {
+                var leftOut = writer.store(batch, steps.size()).leftOut();
+                if (!leftOut.isEmpty()) {
+                    return Optional.of(new ImportResult.Refused(ImportResult.cells(leftOut, true)));
+                }
+            }
+        }
+        return Optional.of(result);
+    }
+}

@@ -1,0 +1,65 @@
+package com.winemall.product.imports;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A fault or a warning about one cell of a list of wines.
+///
+/// @param field the column of the shop's own file
+/// @param value the cell as it is written, unless the code says otherwise
+/// @param message says in English what is allowed, or what was done
+record ImportRemark(String field, Code code, boolean fault, String value, String message) {
+
+    private static final int VALUE_LENGTH_MAX = 100;
+
+    static ImportRemark of(String field, Code code, String value, String message) {
+        var shown =
+                value.codePoints()
+                        .limit(VALUE_LENGTH_MAX)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining());
+        return new ImportRemark(field, code, code.isFault, shown, message);
+    }
+
+    static boolean hasFault(List<ImportRemark> remarks) {
+        return remarks.stream().anyMatch(ImportRemark::fault);
+    }
+
+    /// A row with a fault is left out. A row that has only warnings is imported.
+    enum Code {
+        MISSING(true),
+        INVALID(true),
+        OTHER_CURRENCY(true),
+        LOST_LETTERS(true),
+        UNKNOWN_ID(true),
+        /// The value is the number of the earlier row.
+        DUPLICATE(true),
+        /// The shop has the wine more than once.
+        AMBIGUOUS(true),
+        /// The row would turn a wine into another one. The value is the name of that wine.
+        OTHER_WINE(true),
+        /// The row would change the vintage or the size of a wine that is offered or ordered.
+        WINE_IN_USE(true),
+        /// The wine was deleted, or its number was given to another one, while the import ran.
+        CHANGED_MEANWHILE(true),
+        UNLIKELY(false),
+        /// The wine is imported without the value.
+        IGNORED(false),
+        UNKNOWN_COUNTRY(false),
+        /// The wine's name is also taken as its producer.
+        NO_PRODUCER(false),
+        /// The row is another vintage or size of the wine with its `sku`. The value is the number
+        /// that the new wine gets.
+        NEW_NUMBER(false),
+        /// The shop has the wine already, so the row's quantity does not change its stock.
+        STOCK_KEPT(false),
+        /// The row has more cells than the file has titles, so its cells may have slipped.
+        EXTRA_CELLS(false);
+
+        private final boolean isFault;
+
+        Code(boolean isFault) {
+            this.isFault = isFault;
+        }
+    }
+}

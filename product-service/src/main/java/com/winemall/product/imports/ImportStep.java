@@ -1,0 +1,12 @@
+package com.winemall.product.imports;
+
+import com.winemall.contracts.ProductId;
+import java.util.Map;
+
+/// What one row of a list is going to do to one wine. The steps of a running import are kept as
+/// JSON in `product_import_batch`, so a new field has to be nullable.
+///
+/// @param row as a spreadsheet shows it
+/// @param hasId whether the row named the wine by its id
+/// @param cells of a new wine, or the cells that change; an empty cell removes a value
+record ImportStep(int row, ProductId id, boolean isNew, boolean hasId, Map<String, String> cells) {}

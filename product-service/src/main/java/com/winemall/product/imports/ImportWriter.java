@@ -1,0 +1,144 @@
+package com.winemall.product.imports;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.product.catalogue.NewProduct;
+import com.winemall.product.catalogue.ProductRows;
+import com.winemall.product.catalogue.Products;
+import com.winemall.product.catalogue.ProductsStored.Indexing;
+import com.winemall.product.imports.ImportRemark.Code;
+import com.winemall.product.stock.ReviewStockHandler;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Stores the steps of an import, with a few statements for each batch.
+@Component
+class ImportWriter {
+
+    /// A batch keeps its wines locked for a fraction of a second.
+    static final int BATCH = 200;
+
+    /// A change of these fields may trigger a reorder or affect an advertisement, so the stock is
+    /// reviewed. Other changes do not need to lock the stock.
+    private static final Set<String> STOCK_FIELDS =
+            Set.of(
+                    "reorderPoint",
+                    "reorderQuantity",
+                    "advertised",
+                    "adManagerEmail",
+                    "stockManagerEmail",
+                    ProductSheet.FOR_SALE);
+
+    /// For imports with more steps than this, a timer writes the search terms later, because they
+    /// take much longer than the wines.
+    private static final int SMALL_IMPORT_MAX = 100;
+
+    private final ProductRows rows;
+    private final ImportRules rules;
+    private final Products products;
+    private final ReviewStockHandler reviewing;
+    private final Clock clock;
+
+    ImportWriter(
+            ProductRows rows,
+            ImportRules rules,
+            Products products,
+            ReviewStockHandler reviewing,
+            Clock clock) {
+        this.rows = rows;
+        this.rules = rules;
+        this.products = products;
+        this.reviewing = reviewing;
+        this.clock = clock;
+    }
+
+    static List<List<ImportStep>> batches(List<ImportStep> steps) {
+        return steps.stream().gather(Gatherers.windowFixed(BATCH)).toList();
+    }
+
+    /// Stores the steps that are still valid.
+    ///
+    /// @param stepsOfImport the number of steps in all batches
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Stored store(List<ImportStep> batch, int stepsOfImport) {
+        var stored =
+                rows.lock(
+                        batch.stream().filter(step -> !step.isNew()).map(ImportStep::id).toList());
+        var taken =
+                rows.takenSkus(
+                        batch.stream()
+                                .flatMap(step -> Stream.ofNullable(step.cells().get("sku")))
+                                .toList());
+        Map<ProductId, NewProduct> added = new LinkedHashMap<>();
+        Map<ProductId, NewProduct> changed = new LinkedHashMap<>();
+        Map<ProductId, Boolean> forSale = new HashMap<>();
+        List<RemarkedRow> leftOut = new ArrayList<>();
+        for (var step : batch) {
+            var known = stored.get(step.id());
+            var before = known == null ? null : ProductSheet.cells(step.id(), known);
+            List<ImportRemark> faults = new ArrayList<>();
+            var product = checked(step, before, taken, faults);
+            if (product == null) {
+                leftOut.add(
+                        new RemarkedRow(
+                                step.row(),
+                                KnownWines.label(before == null ? step.cells() : before),
+                                faults));
+                continue;
+            }
+            if (step.isNew()) {
+                added.put(step.id(), product);
+            } else {
+                changed.put(step.id(), product);
+            }
+            if (step.isNew() || step.cells().keySet().stream().anyMatch(STOCK_FIELDS::contains)) {
+                forSale.put(step.id(), product.availability().forSale());
+            }
+        }
+        var now = clock.instant();
+        var indexing = stepsOfImport > SMALL_IMPORT_MAX ? Indexing.BY_TIMER : Indexing.NOW;
+        products.addAll(added, now, indexing);
+        products.changeAll(changed, now, indexing);
+        // This comes last, because orders of these wines wait from here until the commit.
+        reviewing.handleAll(forSale);
+        return new Stored(added.size(), changed.size(), leftOut);
+    }
+
+    private @Nullable NewProduct checked(
+            ImportStep step,
+            @Nullable Map<String, String> before,
+            Set<String> takenSkus,
+            List<ImportRemark> faults) {
+        if (!step.isNew() && before == null) {
+            faults.add(
+                    ImportRemark.of(
+                            ProductSheet.ID,
+                            Code.CHANGED_MEANWHILE,
+                            "",
+                            "is that of a wine that was deleted during the import"));
+            return null;
+        }
+        var sku = step.cells().getOrDefault("sku", "");
+        if (takenSkus.contains(sku)) {
+            faults.add(
+                    ImportRemark.of(
+                            "sku",
+                            Code.CHANGED_MEANWHILE,
+                            sku,
+                            "was given to another wine during the import"));
+        }
+        return rules.apply(step, before, faults);
+    }
+
+    record Stored(int created, int changed, List<RemarkedRow> leftOut) {}
+}

@@ -1,0 +1,68 @@
+package com.winemall.product.imports;
+
+import com.winemall.product.imports.ImportResult.ChangedCell;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What a row of a list does.
+///
+/// @param number as a spreadsheet shows it
+/// @param wine the cells of the wine that the row means, before any change
+/// @param step null if there is nothing to store
+record PlannedRow(
+        int number,
+        Outcome outcome,
+        Map<String, String> wine,
+        @Nullable ImportStep step,
+        List<ChangedCell> changes,
+        List<ImportRemark> remarks) {
+
+    /// Only the faults and the name are kept, because warnings about a wine that is not imported
+    /// would hide them.
+    static PlannedRow leftOut(int number, Map<String, String> wine, List<ImportRemark> remarks) {
+        return new PlannedRow(
+                number,
+                Outcome.LEFT_OUT,
+                Map.of("name", KnownWines.label(wine)),
+                null,
+                List.of(),
+                remarks.stream().filter(ImportRemark::fault).toList());
+    }
+
+    static int count(List<PlannedRow> rows, Outcome outcome) {
+        return (int) rows.stream().filter(row -> row.outcome() == outcome).count();
+    }
+
+    /// Returns the steps in the order of their ids, in which all transactions lock products and
+    /// stocks.
+    static List<ImportStep> steps(List<PlannedRow> rows) {
+        return rows.stream()
+                .flatMap(row -> Stream.ofNullable(row.step()))
+                .sorted(Comparator.comparing(ImportStep::id))
+                .toList();
+    }
+
+    static List<RemarkedRow> remarked(List<PlannedRow> rows) {
+        return rows.stream()
+                .filter(row -> !row.remarks().isEmpty())
+                .map(row ->
+                        new RemarkedRow(row.number(), KnownWines.label(row.wine()), row.remarks()))
+                .toList();
+    }
+
+    /// Returns a cell of the wine as it is after the row.
+    String after(String column) {
+        return (step != null && step.cells().containsKey(column) ? step.cells() : wine)
+                .getOrDefault(column, "");
+    }
+
+    enum Outcome {
+        CREATED,
+        CHANGED,
+        UNCHANGED,
+        LEFT_OUT
+    }
+}

@@ -1,0 +1,39 @@
+package com.winemall.product.imports;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/// A row of a list of wines, with its values in the form of the shop's own file.
+///
+/// @param number as a spreadsheet shows it, from 1
+/// @param cells by the columns of [ProductSheet]. A cell that cannot be read is absent
+/// @param written returns the text that the file has for a field
+record SheetRow(
+        int number,
+        Map<String, String> cells,
+        List<ImportRemark> remarks,
+        UnaryOperator<String> written) {
+
+    static final Pattern UUID_FORMAT =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    boolean hasId() {
+        return !text(ProductSheet.ID).isEmpty();
+    }
+
+    String text(String column) {
+        return cells.getOrDefault(column, "");
+    }
+
+    /// Whether the file has exactly what the shop has stored for the field. Such a cell is not
+    /// interpreted, so that the shop's own file comes back unchanged whatever the merchant entered.
+    /// This does not hold for a price, whose unit depends on the file, nor for `nonVintage`, which
+    /// `NV` in the column of vintages overrides.
+    boolean repeats(Map<String, String> stored, String column) {
+        return !column.equals("price")
+                && !column.equals("nonVintage")
+                && written.apply(column).equals(stored.get(column));
+    }
+}

@@ -1,0 +1,148 @@
+package com.winemall.product.search;
+
+import com.winemall.product.catalogue.Product;
+import com.winemall.product.vocabulary.CurrentTerms;
+import com.winemall.product.vocabulary.EnteredNames;
+import com.winemall.product.vocabulary.SearchText;
+import com.winemall.product.vocabulary.Term;
+import com.winemall.product.vocabulary.TermKind;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lists the choices that the search field, the filters and the merchant's form offer.
+@RestController
+@RequestMapping("/api/products")
+class TermController {
+
+    private static final int TERMS_MAX = 3;
+    private static final int CHOICES_DEFAULT = 20;
+    private static final Paging FIRST_WINES = new Paging(0, 5, null);
+
+    private final ProductFinder finder;
+    private final SearchIndex index;
+    private final ProductFilters filters;
+    private final Facets facets;
+    private final EnteredNames entered;
+    private final CurrentTerms currentTerms;
+    private final Clock clock;
+
+    TermController(
+            ProductFinder finder,
+            SearchIndex index,
+            ProductFilters filters,
+            Facets facets,
+            EnteredNames entered,
+            CurrentTerms currentTerms,
+            Clock clock) {
+        this.finder = finder;
+        this.index = index;
+        this.filters = filters;
+        this.facets = facets;
+        this.entered = entered;
+        this.currentTerms = currentTerms;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "List the choices of a filter, with the numbers of their wines")
+    @SecurityRequirements
+    @GetMapping("/facets")
+    Choices facet(@Nullable Caller caller, @Valid Counted counted, @Valid ProductSearch search) {
+        var selection =
+                filters.select(
+                        search, caller != null && caller.isStaff(), counted.of(), clock.instant());
+        return facets.count(
+                counted.of(),
+                selection,
+                Objects.toString(counted.find(), ""),
+                Objects.requireNonNullElse(counted.size(), CHOICES_DEFAULT));
+    }
+
+    @Operation(summary = "List the translated countries, regions, grapes, foods and critics")
+    @SecurityRequirements
+    @GetMapping("/terms")
+    Terms terms() {
+        var lists = currentTerms.get();
+        return new Terms(
+                lists.of(TermKind.COUNTRY).all(),
+                lists.of(TermKind.REGION).all(),
+                lists.of(TermKind.GRAPE).all(),
+                lists.of(TermKind.FOOD).all(),
+                lists.of(TermKind.CRITIC).all());
+    }
+
+    /// The countries that the shop has wines from.
+    @Operation(summary = "List the countries that the shop has wines from")
+    @SecurityRequirements
+    @GetMapping("/countries")
+    List<Term> countries() {
+        return entered.counted(TermKind.COUNTRY).keySet().stream()
+                .map(currentTerms.get().of(TermKind.COUNTRY)::of)
+                .distinct()
+                .sorted(Comparator.comparing(Term::en))
+                .toList();
+    }
+
+    @Operation(summary = "Suggest terms and wines for the beginning of a search")
+    @SecurityRequirements
+    @GetMapping("/suggestions")
+    Suggestions suggestions(@Valid Typed typed) {
+        var words = SearchText.words(typed.q());
+        if (words.isEmpty()) {
+            return new Suggestions(List.of(), List.of());
+        }
+        var begun = String.join("", words);
+        var terms =
+                Stream.of(TermKind.GRAPE, TermKind.REGION, TermKind.COUNTRY, TermKind.FOOD)
+                        .map(currentTerms.get()::of)
+                        .flatMap(list -> list.beginningWith(begun).stream())
+                        .toList();
+        var inShop = index.known(terms.stream().map(TermController::indexed).toList());
+        return new Suggestions(
+                terms.stream()
+                        .filter(term -> inShop.contains(indexed(term)))
+                        .limit(TERMS_MAX)
+                        .toList(),
+                finder.find(ProductSearch.of(typed.q(), false), false, FIRST_WINES, clock.instant())
+                        .content());
+    }
+
+    private static String indexed(Term term) {
+        return SearchText.joined(term.en());
+    }
+
+    /// @param of the filter whose choices are wanted; its own parameter in the search is ignored
+    /// @param find a part of a choice's name, in any language
+    /// @param size the most choices to return; if absent, 20
+    record Counted(
+            @NotNull Facet of,
+            @Nullable @Size(max = 100) String find,
+            @Nullable @Min(1) @Max(Paging.SIZE_MAX) Integer size) {}
+
+    record Typed(@NotNull @Size(max = 200) String q) {}
+
+    record Terms(
+            List<Term> countries,
+            List<Term> regions,
+            List<Term> grapes,
+            List<Term> foods,
+            List<Term> critics) {}
+
+    /// @param terms grapes, regions, countries and foods of the shop's wines that begin as typed
+    record Suggestions(List<Term> terms, List<Product> wines) {}
+}

@@ -1,0 +1,7 @@
+/// Finds wines by typed words and by filters (ADR 32).
+@ApplicationModule(allowedDependencies = {"catalogue", "vocabulary"})
+@NullMarked
+package com.winemall.product.search;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,123 @@
+package com.winemall.product.vocabulary;
+
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.InvalidField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Saves and deletes the merchant's own terms, and has the search texts written again for the
+/// products whose names they concern (ADR 65).
+@Component
+@Transactional
+class ChangeTermsHandler {
+
+    private final OwnTerms own;
+    private final EnteredNames entered;
+    private final ApplicationEventPublisher events;
+    private final FreshIds ids;
+
+    ChangeTermsHandler(
+            OwnTerms own, EnteredNames entered, ApplicationEventPublisher events, FreshIds ids) {
+        this.own = own;
+        this.entered = entered;
+        this.events = events;
+        this.ids = ids;
+    }
+
+    /// Adds the term, or replaces the merchant's term of the same kind and English name.
+    public Outcome save(NewTerm wanted) {
+        own.lock();
+        var before = new TermLists(own.all());
+        var list = before.of(wanted.kind());
+        var wrong = contradictions(wanted, list);
+        if (!wrong.isEmpty()) {
+            return new Refused(wrong);
+        }
+        var under = wanted.under() == null ? null : list.find(wanted.under());
+        var id =
+                before.own().stream()
+                        .filter(term ->
+                                term.kind() == wanted.kind()
+                                        && TermList.isSameName(term.en(), wanted.en()))
+                        .map(OwnTerm::id)
+                        .findFirst()
+                        .orElseGet(ids::next);
+        var term =
+                new OwnTerm(
+                        id,
+                        wanted.kind(),
+                        wanted.name(),
+                        Objects.requireNonNullElse(wanted.others(), List.<String>of()).stream()
+                                .map(String::strip)
+                                .toList(),
+                        under == null ? null : under.en());
+        own.save(term);
+        announce(term.kind(), before);
+        return new Saved(term);
+    }
+
+    /// Does nothing if there is no such term.
+    public void delete(UUID id) {
+        own.lock();
+        var before = new TermLists(own.all());
+        own.delete(id);
+        before.own().stream()
+                .filter(term -> term.id().equals(id))
+                .forEach(term -> announce(term.kind(), before));
+    }
+
+    private static List<InvalidField> contradictions(NewTerm wanted, TermList list) {
+        List<InvalidField> wrong = new ArrayList<>();
+        wanted.name()
+                .byCode()
+                .forEach((field, name) -> {
+                    var holder = list.find(name);
+                    if (TermList.key(name).isEmpty()) {
+                        wrong.add(new InvalidField(field, "must have a letter"));
+                    } else if (holder != null
+                            && !TermList.isSameName(holder.en(), wanted.en())
+                            && holder.mainNames().anyMatch(it -> TermList.isSameName(it, name))) {
+                        wrong.add(
+                                new InvalidField(
+                                        field,
+                                        "is the name of %1$s; save %1$s with further names instead"
+                                                .formatted(holder.en())));
+                    }
+                });
+        if (wanted.under() != null) {
+            var under = list.find(wanted.under());
+            if (under == null) {
+                wrong.add(new InvalidField("under", "is not in the list; add that term first"));
+            } else if (list.lineage(under).stream()
+                    .anyMatch(term -> TermList.isSameName(term.en(), wanted.en()))) {
+                wrong.add(new InvalidField("under", "is this term, or belongs to it"));
+            }
+        }
+        return wrong;
+    }
+
+    private void announce(TermKind kind, TermLists before) {
+        var old = before.of(kind);
+        var now = new TermLists(own.all()).of(kind);
+        var names =
+                entered.matching(
+                        kind,
+                        name ->
+                                !old.names(name).equals(now.names(name))
+                                        || !Set.copyOf(old.relatedNames(name))
+                                                .equals(Set.copyOf(now.relatedNames(name))));
+        events.publishEvent(new TermsChanged(kind, List.of(names)));
+    }
+
+    sealed interface Outcome {}
+
+    record Saved(OwnTerm term) implements Outcome {}
+
+    record Refused(List<InvalidField> fields) implements Outcome {}
+}

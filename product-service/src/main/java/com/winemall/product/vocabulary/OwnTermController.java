@@ -1,0 +1,98 @@
+package com.winemall.product.vocabulary;
+
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets the merchant translate the names that the built-in lists lack.
+@RestController
+@RequestMapping("/api/products/terms")
+class OwnTermController {
+
+    private final ChangeTermsHandler changing;
+    private final CurrentTerms terms;
+    private final EnteredNames entered;
+
+    OwnTermController(ChangeTermsHandler changing, CurrentTerms terms, EnteredNames entered) {
+        this.changing = changing;
+        this.terms = terms;
+        this.entered = entered;
+    }
+
+    @Operation(summary = "List the merchant's own terms")
+    @GetMapping("/own")
+    PageOf<OwnTerm> list(@Valid Paging paging) {
+        return page(terms.reload().own(), paging);
+    }
+
+    @Operation(summary = "Add a term, or change its translation")
+    @PutMapping("/own")
+    OwnTerm save(@Valid @RequestBody NewTerm body) {
+        return switch (changing.save(body)) {
+            case ChangeTermsHandler.Refused(var fields) -> throw ProblemException.invalid(fields);
+            case ChangeTermsHandler.Saved(var term) -> {
+                terms.reload();
+                yield term;
+            }
+        };
+    }
+
+    @Operation(summary = "Delete one of the merchant's own terms")
+    @DeleteMapping("/own/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void delete(@PathVariable UUID id) {
+        changing.delete(id);
+        terms.reload();
+    }
+
+    /// The names that most wines have come first.
+    @Operation(summary = "List the names in wines that are not translated")
+    @GetMapping("/missing")
+    PageOf<MissingTerm> missing(@Valid Paging paging) {
+        var lists = terms.reload();
+        List<MissingTerm> missing = new ArrayList<>();
+        for (var kind : TermKind.values()) {
+            Map<String, Integer> wines = new HashMap<>();
+            entered.counted(kind)
+                    .forEach((name, count) -> wines.merge(name.strip(), count, Integer::sum));
+            wines.forEach((name, count) -> {
+                if (lists.of(kind).recognised(name).isEmpty()) {
+                    missing.add(new MissingTerm(kind, name, count));
+                }
+            });
+        }
+        missing.sort(
+                Comparator.comparingInt(MissingTerm::wines)
+                        .reversed()
+                        .thenComparing(MissingTerm::name));
+        return page(missing, paging);
+    }
+
+    private static <T> PageOf<T> page(List<T> all, Paging paging) {
+        paging.refuseAfter();
+        return PageOf.of(
+                all.stream().skip(paging.offset()).limit(paging.size()).toList(),
+                paging,
+                all.size());
+    }
+
+    /// @param wines the number of wines that have the name
+    record MissingTerm(TermKind kind, String name, int wines) {}
+}

@@ -1,0 +1,36 @@
+package com.winemall.product.vocabulary;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.Languages;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An entry of a [TermList], such as a region or a grape, in the languages of the shop.
+///
+/// @param others further names and spellings, by which it is entered and found
+/// @param under the English name of the term that it belongs to; see [TermList.Nesting]
+public record Term(
+        @JsonIgnore LocalizedText name,
+        @JsonIgnore List<String> others,
+        @JsonIgnore @Nullable String under)
+        implements Named {
+
+    /// A name that is shown, and is not in a list.
+    static Term unlisted(Function<Language, String> name) {
+        return new Term(Languages.text(name), List.of(), null);
+    }
+
+    /// The former names stay known, because wines may have been entered with them. A language that
+    /// the next term lacks keeps its name.
+    Term replacedBy(Term next) {
+        return new Term(
+                Languages.text(it -> Objects.requireNonNullElse(next.name.find(it), name.in(it))),
+                Stream.of(next.others, others, mainNames().toList()).flatMap(List::stream).toList(),
+                next.under == null ? under : next.under);
+    }
+}

@@ -1,0 +1,99 @@
+package com.winemall.product.imports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.settings.ShopCurrency;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.Sheets;
+import jakarta.validation.Validation;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Plans lists of wines against a shop in memory, with the columns that the console guesses.
+final class PlannedLists {
+
+    private static final ImportRules RULES =
+            new ImportRules(
+                    new ProductSheet(
+                            null,
+                            Validation.buildDefaultValidatorFactory().getValidator(),
+                            JsonMapper.builder()
+                                    .changeDefaultPropertyInclusion(it ->
+                                            it.withValueInclusion(JsonInclude.Include.NON_NULL))
+                                    .build()),
+                    _ -> false);
+
+    private final List<Map<String, String>> wines = new ArrayList<>();
+    private final ShopCurrency currency;
+
+    PlannedLists(String currency) {
+        this.currency = new ShopCurrency(Currency.getInstance(currency));
+    }
+
+    List<PlannedRow> plan(String file) {
+        return plan(file.getBytes(UTF_8), ImportOptions.NONE, ImportMode.ROW_BY_ROW);
+    }
+
+    List<PlannedRow> plan(byte[] file, ImportOptions options, ImportMode mode) {
+        var sheet = Sheets.read(file);
+        var mapped = ColumnMapping.read(WineListLayout.LAYOUT, sheet, ColumnChoice.NONE);
+        var known = new KnownWines();
+        wines.forEach(known::add);
+        return ImportPlan.of(
+                new WineList(sheet, mapped, options, mode, currency, 2026),
+                known,
+                RULES,
+                UUID::randomUUID);
+    }
+
+    /// Gives the shop the wines that the rows add.
+    List<PlannedRow> store(List<PlannedRow> rows) {
+        for (var row : rows) {
+            if (row.outcome() == PlannedRow.Outcome.CREATED) {
+                var wine =
+                        new HashMap<>(
+                                Map.of(
+                                        "bottleMl",
+                                        "750",
+                                        "packSize",
+                                        "1",
+                                        "nonVintage",
+                                        "false",
+                                        "advertised",
+                                        "false",
+                                        "forSale",
+                                        "true"));
+                wine.putAll(row.wine());
+                wine.remove("initialStock");
+                wine.computeIfPresent(
+                        "abv",
+                        (_, abv) -> new BigDecimal(abv).stripTrailingZeros().toPlainString());
+                wines.add(wine);
+            }
+        }
+        return rows;
+    }
+
+    /// Returns the outcome of a row and its remarks, such as `LEFT_OUT type:INVALID`.
+    static String verdict(PlannedRow row) {
+        return Stream.concat(
+                        Stream.of(row.outcome().name()),
+                        row.remarks().stream().map(it -> it.field() + ":" + it.code()))
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Returns these cells of the row's wine, with bars between them.
+    static String cells(PlannedRow row, String columns) {
+        return Stream.of(columns.split(" ")).map(row::after).collect(Collectors.joining("|"));
+    }
+}
