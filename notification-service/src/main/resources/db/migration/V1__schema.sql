@@ -201,13 +201,12 @@ create table new_order_recipient (
 create table restock (
     product_id uuid   not null,
     version    bigint not null,
-    name       text,
-    name_ko    text,
+    title      jsonb, -- by language
     available  integer,
     at         timestamptz,
     constraint restock_pk primary key (product_id),
     constraint restock_is_told_or_not check (
-        num_nonnulls(name, available, at) = case version when 0 then 0 else 3 end)
+        num_nonnulls(title, available, at) = case version when 0 then 0 else 3 end)
 );
 
 -- The customers who want to hear when a product is back, and those who have opted out. One row has

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -110,13 +111,16 @@ class AddedColumnsIT {
                         3,
                         customer,
                         CancelReason.STOCK_OUT,
-                        List.of(new Shortage(product, "Barolo", 3, 1)),
+                        List.of(new Shortage(product, LocalizedText.of("Barolo"), 3, 1)),
                         null,
                         null,
                         now));
         receive("orders", new OrderDelivered(order, 9, customer, now));
         call(customer, HttpMethod.PUT, "/api/products/" + product + "/restock-subscription", 204);
-        receive("restock", new StockReplenished(product, 2, "Barolo", 6, now.plusSeconds(1), null));
+        receive(
+                "restock",
+                new StockReplenished(
+                        product, 2, LocalizedText.of("Barolo"), 6, now.plusSeconds(1)));
 
         await().until(() -> SES.mailsTo(address).size() == 2);
         call(

@@ -230,7 +230,7 @@ class NotificationServiceIT {
         OUTCOMES.send(
                 canceled(
                         CancelReason.STOCK_OUT,
-                        List.of(new Shortage(newProduct(), "바롤로 2019", 3, 1)),
+                        List.of(new Shortage(newProduct(), LocalizedText.of("바롤로 2019"), 3, 1)),
                         null));
 
         assertThat(awaitMail().text())
@@ -375,7 +375,7 @@ class NotificationServiceIT {
     @Test
     void each_withdrawal_and_its_refusal_is_a_mail_once() {
         USERS.send(registered("Jane", "en"));
-        var line = new PricedLine(newProduct(), "Barolo", 20_000, 1);
+        var line = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 20_000, 1);
         var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE);
 
         List.<OrderEvent>of(
@@ -891,9 +891,11 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.send(
-                new OrderAwaitingStock(order, 1, customer, newProduct(), "Barolo", 3, DUE, null));
+                new OrderAwaitingStock(
+                        order, 1, customer, newProduct(), LocalizedText.of("Barolo"), 3, DUE));
         OUTCOMES.send(
-                new OrderAwaitingStock(order, 2, customer, newProduct(), "Barolo", 2, DUE, null));
+                new OrderAwaitingStock(
+                        order, 2, customer, newProduct(), LocalizedText.of("Barolo"), 2, DUE));
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now, null));
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now, null));
         COUPONS.send(new CouponQueued(campaign, customer, 8, 9, "Spring", now));
@@ -1216,7 +1218,7 @@ class NotificationServiceIT {
                 id,
                 2,
                 customer,
-                List.of(new PricedLine(newProduct(), "바롤로 2019", 90_000, 2)),
+                List.of(new PricedLine(newProduct(), LocalizedText.of("바롤로 2019"), 90_000, 2)),
                 null,
                 180_000,
                 10_000,
@@ -1232,7 +1234,7 @@ class NotificationServiceIT {
     }
 
     private CouponAssigned assigned(
-            CampaignId campaign, long version, String code, boolean fromLine) {
+            CampaignId campaign, long version, String code, boolean fromQueue) {
         var now = Instant.now();
         return new CouponAssigned(
                 campaign,
@@ -1240,7 +1242,7 @@ class NotificationServiceIT {
                 version,
                 new CouponCode(code),
                 "Spring",
-                fromLine,
+                fromQueue,
                 now.plusSeconds(3_600),
                 now);
     }
@@ -1254,7 +1256,12 @@ class NotificationServiceIT {
     }
 
     private static Purchase purchase(int units, long total) {
-        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        var line =
+                new PricedLine(
+                        new ProductId(new UUID(0, 1)),
+                        LocalizedText.of("Margaux"),
+                        total / units,
+                        units);
         return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -8,6 +8,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -227,17 +228,17 @@ public final class OtherServices implements AutoCloseable {
         return reserved(order, false, clock.instant().plus(PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN));
     }
 
-    public StockReserved reserved(OrderPlaced order, boolean fromLine, Instant heldUntil) {
+    public StockReserved reserved(OrderPlaced order, boolean fromQueue, Instant heldUntil) {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 pricedLines(),
-                fromLine,
+                fromQueue,
                 heldUntil);
     }
 
     public static List<PricedLine> pricedLines() {
-        return List.of(new PricedLine(WINE, "Almaviva", 30_000, 2));
+        return List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 2));
     }
 
     public static StockAwaited awaited(OrderPlaced order, int position) {
@@ -245,10 +246,9 @@ public final class OtherServices implements AutoCloseable {
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 WINE,
-                "Almaviva",
+                LocalizedText.of("Almaviva"),
                 position,
-                order.waitUntil(),
-                null);
+                order.waitUntil());
     }
 
     public static StockRejected rejected(

@@ -4,6 +4,7 @@ import static com.winemall.order.Shop.ALMAVIVA;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.Topics;
@@ -57,7 +58,13 @@ public final class Saga implements AutoCloseable {
         var until = Instant.now().plusSeconds(60);
         send(
                 new OrderAwaitingStock(
-                        order, 2, ANY_CUSTOMER, ALMAVIVA, "Almaviva", position, until, null));
+                        order,
+                        2,
+                        ANY_CUSTOMER,
+                        ALMAVIVA,
+                        LocalizedText.of("Almaviva"),
+                        position,
+                        until));
     }
 
     /// Without a discount and a delivery cost.

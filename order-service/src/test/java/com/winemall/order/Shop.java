@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -37,8 +38,8 @@ public final class Shop implements AutoCloseable {
             List.of(new OrderLine(ALMAVIVA, 2), new OrderLine(BAROLO, 1));
     private static final List<PricedLine> PRICES =
             List.of(
-                    new PricedLine(ALMAVIVA, "Almaviva", 30_000, 2),
-                    new PricedLine(BAROLO, "Barolo", 20_000, 1));
+                    new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 2),
+                    new PricedLine(BAROLO, LocalizedText.of("Barolo"), 20_000, 1));
 
     public final Saga saga = new Saga();
     public final Client customer;

@@ -73,7 +73,7 @@ class AdvertisementIT {
                         AdSuspensionRequested.class,
                         event -> {
                             assertThat(event.adManagerEmail()).isEqualTo(AD_MANAGER);
-                            assertThat(event.name()).startsWith("Domaine Test Clos de Test");
+                            assertThat(event.title().en()).startsWith("Domaine Test Clos de Test");
                             assertThat(event.at()).isBeforeOrEqualTo(Instant.now());
                         });
         assertThat(isAdvertised(wine)).isFalse();

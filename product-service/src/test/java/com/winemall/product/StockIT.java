@@ -284,7 +284,7 @@ class StockIT {
                         StockReplenished.class,
                         event -> {
                             assertThat(event.available()).isEqualTo(3);
-                            assertThat(event.name()).startsWith("Domaine Test Clos de Test");
+                            assertThat(event.title().en()).startsWith("Domaine Test Clos de Test");
                         });
         assertThat(events.messages().stream().filter(event -> isOf(wine, event)))
                 .extracting(ProductEvent::version)

@@ -3,35 +3,21 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
-/// An order line with the name and price that the wine had when its stock was reserved.
+/// An order line with the title and price that the wine had when its stock was reserved.
 ///
 /// @param unitPrice in minor units
-/// @param nameKo the Korean title; absent from services of the version before
-/// @param packSize the bottles in one unit; absent for single bottles, and from services of the
-///   version before
+/// @param packSize the bottles in one unit; absent for single bottles
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PricedLine(
         ProductId productId,
-        String name,
+        LocalizedText title,
         long unitPrice,
         int quantity,
-        @Nullable String nameKo,
-        @Nullable Integer packSize)
-        implements Titled {
+        @Nullable Integer packSize) {
 
     /// Of single bottles.
-    public PricedLine(
-            ProductId productId,
-            String name,
-            long unitPrice,
-            int quantity,
-            @Nullable String nameKo) {
-        this(productId, name, unitPrice, quantity, nameKo, null);
-    }
-
-    /// Without a Korean title.
-    public PricedLine(ProductId productId, String name, long unitPrice, int quantity) {
-        this(productId, name, unitPrice, quantity, null);
+    public PricedLine(ProductId productId, LocalizedText title, long unitPrice, int quantity) {
+        this(productId, title, unitPrice, quantity, null);
     }
 
     public Bottles bottles() {

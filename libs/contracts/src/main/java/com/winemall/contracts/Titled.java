@@ -1,18 +1,45 @@
 package com.winemall.contracts;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Names a wine by its title: producer, name, vintage, and the size unless it is one bottle of 750
-/// ml. product-service writes the titles, and the other services only pass them on.
+/// A part of an HTTP answer that gives a wine's title as the fields `name`, `nameKo` and so on.
+/// product-service writes the titles, and the other services only pass them on.
 public interface Titled {
 
-    /// The title with the words of the label.
-    String name();
+    /// Returns null if the title is not known.
+    @JsonIgnore
+    @Nullable LocalizedText title();
 
-    /// The title for Korean readers. It is absent in what an earlier version has written.
-    @Nullable String nameKo();
+    @JsonProperty
+    default @Nullable String name() {
+        var title = title();
+        return title == null ? null : title.en();
+    }
 
-    default LocalizedText title() {
-        return LocalizedText.of(name(), nameKo());
+    @JsonProperty
+    default @Nullable String nameKo() {
+        var title = title();
+        return title == null ? null : title.find(Language.KOREAN);
+    }
+
+    @JsonAnyGetter
+    default Map<String, String> namesInFurtherLanguages() {
+        Map<String, String> names = new TreeMap<>();
+        var title = title();
+        if (title != null) {
+            title.byLanguage()
+                    .forEach((language, text) -> {
+                        if (!language.equals(Language.ENGLISH)
+                                && !language.equals(Language.KOREAN)) {
+                            names.put(language.field("name"), text);
+                        }
+                    });
+        }
+        return names;
     }
 }

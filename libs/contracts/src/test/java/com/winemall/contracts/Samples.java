@@ -130,11 +130,12 @@ final class Samples {
     private static final List<OrderLine> WRITTEN_OFF = List.of(new OrderLine(CHABLIS, 1));
     private static final List<PricedLine> PRICED_LINES =
             List.of(
-                    new PricedLine(MARGAUX, MARGAUX_NAME, 450_000, 2),
-                    new PricedLine(CHABLIS, "Chablis \"Les Clos\"", 89_000, 1));
+                    new PricedLine(MARGAUX, LocalizedText.of(MARGAUX_NAME), 450_000, 2),
+                    new PricedLine(CHABLIS, LocalizedText.of("Chablis \"Les Clos\""), 89_000, 1));
     private static final LocalizedText TITLE =
             new LocalizedText(MARGAUX_NAME, "Château Margaux 2015");
-    private static final Shortage ONE_LEFT = new Shortage(MARGAUX, MARGAUX_NAME, 2, 1);
+    private static final Shortage ONE_LEFT =
+            new Shortage(MARGAUX, LocalizedText.of(MARGAUX_NAME), 2, 1);
     private static final Shortage NO_SUCH_WINE = new Shortage(CHABLIS, null, 1, 0);
 
     private final Map<String, Message> byGoldenFile = new LinkedHashMap<>();
@@ -274,7 +275,12 @@ final class Samples {
                         ORDER,
                         6,
                         CUSTOMER,
-                        List.of(new PricedLine(CHABLIS, "Chablis \"Les Clos\"", 89_000, 1)),
+                        List.of(
+                                new PricedLine(
+                                        CHABLIS,
+                                        LocalizedText.of("Chablis \"Les Clos\""),
+                                        89_000,
+                                        1)),
                         LEFT,
                         850_000,
                         AT,
@@ -321,7 +327,9 @@ final class Samples {
                         ORDER,
                         6,
                         CUSTOMER,
-                        List.of(new PricedLine(MARGAUX, "Margaux", 600_000, 1, null, 6)),
+                        List.of(
+                                new PricedLine(
+                                        MARGAUX, LocalizedText.of("Margaux"), 600_000, 1, 6)),
                         List.of(new ReducedLine(MARGAUX, 2, 0, 6)),
                         1_200_000,
                         AT,
@@ -336,7 +344,7 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "cases",
                 new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6));
-        var returned = new PricedLine(MARGAUX, "Margaux", 600_000, 1);
+        var returned = new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 600_000, 1);
         add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(Topics.ORDER_EVENTS, new OrderEvent.ReadinessWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(
@@ -462,7 +470,8 @@ final class Samples {
                         null));
         add(
                 Topics.ORDER_OUTCOMES,
-                new OrderAwaitingStock(ORDER, 2, CUSTOMER, MARGAUX, MARGAUX_NAME, 7, LATER, null));
+                new OrderAwaitingStock(
+                        ORDER, 2, CUSTOMER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORDER_OUTCOMES, new OrderStockCommitted(ORDER, 5, CUSTOMER));
         add(Topics.ORDER_OUTCOMES, new OrderStockReduced(ORDER, 5, CUSTOMER, 6));
         add(
@@ -576,7 +585,8 @@ final class Samples {
                 new StockRejected(CHECK_STOCK, ORDER, CancelReason.OVERDUE, List.of()));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, MARGAUX_NAME, 7, LATER, null));
+                new StockAwaited(
+                        CHECK_STOCK, ORDER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockCommitted(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReduced(REDUCE_STOCK, ORDER, 6));
         add(Topics.ORCHESTRATOR_REPLIES, new StockLost(COMMIT_STOCK, ORDER));
@@ -585,20 +595,21 @@ final class Samples {
 
         add(Topics.PRODUCT_EVENTS, new ProductEvent.PackSizeChanged(MARGAUX, 1, 6));
         add(Topics.PRODUCT_EVENTS, new StockDepleted(MARGAUX, 11, MARGAUX_NAME, AT));
-        add(Topics.PRODUCT_EVENTS, new StockReplenished(MARGAUX, 12, MARGAUX_NAME, 60, AT, null));
+        add(
+                Topics.PRODUCT_EVENTS,
+                new StockReplenished(MARGAUX, 12, LocalizedText.of(MARGAUX_NAME), 60, AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 new ReplenishmentFailed(
                         MARGAUX,
                         13,
                         REPLENISHMENT,
-                        MARGAUX_NAME,
+                        LocalizedText.of(MARGAUX_NAME),
                         60,
                         5,
                         "503 from the factory",
                         "stock@winemall.example",
-                        AT,
-                        null));
+                        AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 "bare",
@@ -606,21 +617,20 @@ final class Samples {
                         MARGAUX,
                         13,
                         REPLENISHMENT,
-                        MARGAUX_NAME,
+                        LocalizedText.of(MARGAUX_NAME),
                         60,
                         5,
                         "503 from the factory",
                         null,
-                        AT,
-                        null));
+                        AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 new AdSuspensionRequested(
-                        MARGAUX, 11, MARGAUX_NAME, "ads@winemall.example", AT, null));
+                        MARGAUX, 11, LocalizedText.of(MARGAUX_NAME), "ads@winemall.example", AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 new AdResumptionRequested(
-                        MARGAUX, 12, MARGAUX_NAME, "ads@winemall.example", AT, null));
+                        MARGAUX, 12, LocalizedText.of(MARGAUX_NAME), "ads@winemall.example", AT));
 
         add(
                 Topics.PRODUCT_REPLENISHMENTS,
@@ -683,12 +693,11 @@ final class Samples {
         add(
                 Topics.ORDER_OUTCOMES,
                 "titled",
-                new OrderAwaitingStock(
-                        ORDER, 2, CUSTOMER, MARGAUX, TITLE.en(), 7, LATER, TITLE.ko()));
+                new OrderAwaitingStock(ORDER, 2, CUSTOMER, MARGAUX, TITLE, 7, LATER));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "titled",
-                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, TITLE.en(), 7, LATER, TITLE.ko()));
+                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, TITLE, 7, LATER));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "titled",
@@ -696,11 +705,8 @@ final class Samples {
                         CHECK_STOCK,
                         ORDER,
                         CancelReason.STOCK_OUT,
-                        List.of(new Shortage(MARGAUX, TITLE.en(), 2, 1, TITLE.ko()))));
-        add(
-                Topics.PRODUCT_EVENTS,
-                "titled",
-                new StockReplenished(MARGAUX, 12, TITLE.en(), 60, AT, TITLE.ko()));
+                        List.of(new Shortage(MARGAUX, TITLE, 2, 1))));
+        add(Topics.PRODUCT_EVENTS, "titled", new StockReplenished(MARGAUX, 12, TITLE, 60, AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 "titled",
@@ -708,23 +714,20 @@ final class Samples {
                         MARGAUX,
                         13,
                         REPLENISHMENT,
-                        TITLE.en(),
+                        TITLE,
                         60,
                         5,
                         "503 from the factory",
                         null,
-                        AT,
-                        TITLE.ko()));
+                        AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 "titled",
-                new AdSuspensionRequested(
-                        MARGAUX, 11, TITLE.en(), "ads@winemall.example", AT, TITLE.ko()));
+                new AdSuspensionRequested(MARGAUX, 11, TITLE, "ads@winemall.example", AT));
         add(
                 Topics.PRODUCT_EVENTS,
                 "titled",
-                new AdResumptionRequested(
-                        MARGAUX, 12, TITLE.en(), "ads@winemall.example", AT, TITLE.ko()));
+                new AdResumptionRequested(MARGAUX, 12, TITLE, "ads@winemall.example", AT));
         add(
                 Topics.ORDER_EVENTS,
                 "titled",
@@ -736,7 +739,7 @@ final class Samples {
                         AT,
                         false,
                         List.of(new Parcel("5812-0034-7719", null)),
-                        List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 2, TITLE.ko()))));
+                        List.of(new PricedLine(MARGAUX, TITLE, 450_000, 2))));
         add(
                 Topics.ORDER_EVENTS,
                 "titled",
@@ -749,8 +752,8 @@ final class Samples {
                         null,
                         null,
                         false,
-                        List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 2, TITLE.ko())),
-                        List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 1, TITLE.ko())),
+                        List.of(new PricedLine(MARGAUX, TITLE, 450_000, 2)),
+                        List.of(new PricedLine(MARGAUX, TITLE, 450_000, 1)),
                         null,
                         null));
     }
@@ -783,7 +786,12 @@ final class Samples {
                         ORDER,
                         6,
                         CUSTOMER,
-                        List.of(new PricedLine(CHABLIS, "Chablis \"Les Clos\"", 89_000, 1)),
+                        List.of(
+                                new PricedLine(
+                                        CHABLIS,
+                                        LocalizedText.of("Chablis \"Les Clos\""),
+                                        89_000,
+                                        1)),
                         LEFT,
                         850_000,
                         AT,

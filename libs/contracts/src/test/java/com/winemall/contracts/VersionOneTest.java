@@ -66,11 +66,11 @@ class VersionOneTest {
         var planted = (ObjectNode) frozen.deepCopy();
         planted.remove("customerId");
         planted.put("version", "three");
-        ((ObjectNode) planted.get("lines").get(1)).remove("name");
+        ((ObjectNode) planted.get("lines").get(1)).remove("title");
         planted.put("addedLater", true);
 
         assertThat(missing(frozen, planted))
-                .containsExactlyInAnyOrder("/customerId", "/version", "/lines/1/name");
+                .containsExactlyInAnyOrder("/customerId", "/version", "/lines/1/title");
     }
 
     /// The fields of the known message that are missing in the sent one or have another type.

@@ -1,6 +1,6 @@
 package com.winemall.notification.content;
 
-import com.winemall.contracts.Titled;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Units;
 import org.jspecify.annotations.Nullable;
 
@@ -8,12 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param packSize the bottles in one unit; absent for single bottles
 public record Line(
-        String name,
-        Amount unitPrice,
-        int quantity,
-        @Nullable String nameKo,
-        @Nullable Integer packSize)
-        implements Titled {
+        LocalizedText title, Amount unitPrice, int quantity, @Nullable Integer packSize) {
 
     public Quantity units() {
         return new Quantity(new Units(quantity), packSize);

@@ -3,7 +3,6 @@ package com.winemall.notification.content;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.Titled;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -13,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface NoticeMail extends MailContent {
 
     /// @param available units for sale when the product came back into stock
-    record Restock(ProductId productId, String name, int available, @Nullable String nameKo)
-            implements NoticeMail, Titled {}
+    record Restock(ProductId productId, LocalizedText title, int available) implements NoticeMail {}
 
     /// A release is about to open to the customer.
     ///

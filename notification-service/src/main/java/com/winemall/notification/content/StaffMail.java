@@ -4,7 +4,6 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.Titled;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,22 +44,20 @@ public sealed interface StaffMail extends MailContent {
     record ReplenishmentFailed(
             ProductId productId,
             ReplenishmentId replenishmentId,
-            String name,
+            LocalizedText title,
             int quantity,
             int attempts,
             String lastError,
-            Instant failedAt,
-            @Nullable String nameKo)
-            implements StaffMail, Titled {}
+            Instant failedAt)
+            implements StaffMail {}
 
     /// For the ad manager.
-    record AdSuspension(
-            ProductId productId, String name, Instant depletedAt, @Nullable String nameKo)
-            implements StaffMail, Titled {}
+    record AdSuspension(ProductId productId, LocalizedText title, Instant depletedAt)
+            implements StaffMail {}
 
     /// For the ad manager.
-    record AdResumption(ProductId productId, String name, Instant backAt, @Nullable String nameKo)
-            implements StaffMail, Titled {}
+    record AdResumption(ProductId productId, LocalizedText title, Instant backAt)
+            implements StaffMail {}
 
     /// @param unasked services that did not answer
     record DeadLetters(int total, List<Waiting> waiting, List<String> unasked)

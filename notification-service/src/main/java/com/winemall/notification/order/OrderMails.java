@@ -40,7 +40,7 @@ final class OrderMails {
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
             case OrderOutcome.OrderAwaitingStock waiting ->
                     new OfferMail.QueueJoined(
-                            waiting.name(),
+                            waiting.title().en(),
                             waiting.position(),
                             "/orders/" + waiting.orderId(),
                             false,
@@ -271,11 +271,7 @@ final class OrderMails {
 
     private static Line line(PricedLine line) {
         return new Line(
-                line.name(),
-                new Amount(line.unitPrice()),
-                line.quantity(),
-                line.nameKo(),
-                line.packSize());
+                line.title(), new Amount(line.unitPrice()), line.quantity(), line.packSize());
     }
 
     private static @Nullable Amount amountIfAny(@Nullable Long units) {

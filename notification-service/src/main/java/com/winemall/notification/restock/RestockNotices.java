@@ -160,11 +160,7 @@ public class RestockNotices {
                 causePrefix(restock.productId()) + restock.version(),
                 null,
                 new Addressee.Customer(customer),
-                new NoticeMail.Restock(
-                        restock.productId(),
-                        restock.name(),
-                        restock.available(),
-                        restock.nameKo()));
+                new NoticeMail.Restock(restock.productId(), restock.title(), restock.available()));
     }
 
     private static String causePrefix(ProductId product) {

@@ -1,5 +1,6 @@
 package com.winemall.notification.restock;
 
+import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
@@ -7,10 +8,13 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.settings.Languages;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The tables `restock` (the last restock of each product) and `restock_subscription`. Rows are
 /// locked in the order of product and customer.
@@ -58,17 +63,17 @@ public class RestockSubscriptions {
                 .sql(
                         """
                         with locked as materialized (
-                            select product_id, version, name, available, at, name_ko
+                            select product_id, version, title, available, at
                             from restock
                             where product_id = any(:products::uuid[])
                             order by product_id
                             for share)
-                        select product_id, version, name, available, at, name_ko
+                        select product_id, version, title, available, at
                         from locked
                         where version > 0
                         """)
                 .param("products", ids)
-                .query(new SimplePropertyRowMapper<>(StockReplenished.class))
+                .query(RestockSubscriptions::restock)
                 .list()
                 .stream()
                 .collect(Collectors.toMap(StockReplenished::productId, Function.identity()));
@@ -81,16 +86,15 @@ public class RestockSubscriptions {
     Set<ProductId> store(Collection<StockReplenished> restocks) {
         return jdbc.sql(
                         """
-                        insert into restock (product_id, version, name, available, at, name_ko)
-                        select product_id, version, name, available, at, name_ko
-                        from unnest(:products::uuid[], :versions::bigint[], :names::text[],
-                                    :availables::integer[], :ats::timestamptz[], :namesKo::text[])
-                             as newest (product_id, version, name, available, at, name_ko)
+                        insert into restock (product_id, version, title, available, at)
+                        select product_id, version, title, available, at
+                        from unnest(:products::uuid[], :versions::bigint[], :titles::jsonb[],
+                                    :availables::integer[], :ats::timestamptz[])
+                             as newest (product_id, version, title, available, at)
                         order by product_id
                         on conflict (product_id) do update
                         set version = excluded.version,
-                            name = excluded.name,
-                            name_ko = excluded.name_ko,
+                            title = excluded.title,
                             available = excluded.available,
                             at = excluded.at
                         where restock.version < excluded.version
@@ -98,8 +102,9 @@ public class RestockSubscriptions {
                         """)
                 .param("products", texts(restocks, StockReplenished::productId))
                 .param("versions", longs(restocks, StockReplenished::version))
-                .param("names", texts(restocks, StockReplenished::name))
-                .param("namesKo", texts(restocks, StockReplenished::nameKo))
+                .param(
+                        "titles",
+                        texts(restocks, it -> JsonMapper.shared().writeValueAsString(it.title())))
                 .param("availables", ints(restocks, StockReplenished::available))
                 .param("ats", texts(restocks, StockReplenished::at))
                 .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
@@ -336,4 +341,13 @@ public class RestockSubscriptions {
     }
 
     private record Ordered(CustomerId customer, ProductId product, @Nullable Instant madeBefore) {}
+
+    private static StockReplenished restock(ResultSet row, int number) throws SQLException {
+        return new StockReplenished(
+                new ProductId(row.getObject("product_id", UUID.class)),
+                row.getLong("version"),
+                JsonMapper.shared().readValue(row.getString("title"), LocalizedText.class),
+                row.getInt("available"),
+                instant(row, "at"));
+    }
 }

@@ -40,24 +40,21 @@ class ProductEventListener extends MailListener<ProductEvent> {
                             new StaffMail.ReplenishmentFailed(
                                     it.productId(),
                                     it.replenishmentId(),
-                                    it.name(),
+                                    it.title(),
                                     it.quantity(),
                                     it.attempts(),
                                     it.lastError(),
-                                    it.at(),
-                                    it.nameKo()));
+                                    it.at()));
             case ProductEvent.AdSuspensionRequested it ->
                     mail(
                             it,
                             it.adManagerEmail(),
-                            new StaffMail.AdSuspension(
-                                    it.productId(), it.name(), it.at(), it.nameKo()));
+                            new StaffMail.AdSuspension(it.productId(), it.title(), it.at()));
             case ProductEvent.AdResumptionRequested it ->
                     mail(
                             it,
                             it.adManagerEmail(),
-                            new StaffMail.AdResumption(
-                                    it.productId(), it.name(), it.at(), it.nameKo()));
+                            new StaffMail.AdResumption(it.productId(), it.title(), it.at()));
             case ProductEvent.PackSizeChanged _,
                     ProductEvent.StockDepleted _,
                     ProductEvent.StockReplenished _ ->

@@ -4,6 +4,7 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.Line;
@@ -32,8 +33,16 @@ public final class SomeMails {
             new OrderAccepted(
                     ORDER,
                     List.of(
-                            new Line("Château Margaux 2015", new Amount(1_250_000), 2, null, null),
-                            new Line("Riesling Kabinett", new Amount(38_500), 12, null, null)),
+                            new Line(
+                                    LocalizedText.of("Château Margaux 2015"),
+                                    new Amount(1_250_000),
+                                    2,
+                                    null),
+                            new Line(
+                                    LocalizedText.of("Riesling Kabinett"),
+                                    new Amount(38_500),
+                                    12,
+                                    null)),
                     new CouponCode("SPRING"),
                     new Amount(2_962_000),
                     new Amount(100_000),

@@ -72,7 +72,7 @@ class OrderMailsTest {
                         order,
                         3,
                         customer,
-                        List.of(new PricedLine(wine, "Barolo", 90_000, 2)),
+                        List.of(new PricedLine(wine, LocalizedText.of("Barolo"), 90_000, 2)),
                         new CouponCode("SPRING"),
                         180_000,
                         10_000,
@@ -85,7 +85,12 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
-                                List.of(new Line("Barolo", new Amount(90_000), 2, null, null)),
+                                List.of(
+                                        new Line(
+                                                LocalizedText.of("Barolo"),
+                                                new Amount(90_000),
+                                                2,
+                                                null)),
                                 new CouponCode("SPRING"),
                                 new Amount(180_000),
                                 new Amount(10_000),
@@ -100,12 +105,15 @@ class OrderMailsTest {
         var canceled =
                 canceled(
                         CancelReason.STOCK_OUT,
-                        List.of(new Shortage(wine, "Barolo", 3, 1)),
+                        List.of(new Shortage(wine, LocalizedText.of("Barolo"), 3, 1)),
                         null,
                         null);
 
         assertThat(OrderMails.contentOf(canceled, null))
-                .isEqualTo(new OutOfStock(order, List.of(new Shortage(wine, "Barolo", 3, 1))));
+                .isEqualTo(
+                        new OutOfStock(
+                                order,
+                                List.of(new Shortage(wine, LocalizedText.of("Barolo"), 3, 1))));
     }
 
     @ParameterizedTest
@@ -137,7 +145,7 @@ class OrderMailsTest {
                         order,
                         5,
                         customer,
-                        List.of(new PricedLine(wine, "Barolo", 90_000, 2)),
+                        List.of(new PricedLine(wine, LocalizedText.of("Barolo"), 90_000, 2)),
                         null,
                         180_000,
                         0,
@@ -150,7 +158,12 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
-                                List.of(new Line("Barolo", new Amount(90_000), 2, null, null)),
+                                List.of(
+                                        new Line(
+                                                LocalizedText.of("Barolo"),
+                                                new Amount(90_000),
+                                                2,
+                                                null)),
                                 null,
                                 new Amount(180_000),
                                 new Amount(0),
@@ -220,7 +233,9 @@ class OrderMailsTest {
 
     @Test
     void an_order_in_the_queue_has_its_position() {
-        var waiting = new OrderAwaitingStock(order, 1, customer, wine, "Barolo", 7, NOW, "바롤로");
+        var waiting =
+                new OrderAwaitingStock(
+                        order, 1, customer, wine, LocalizedText.of("Barolo", "바롤로"), 7, NOW);
 
         assertThat(OrderMails.contentOf(waiting, null))
                 .isEqualTo(
@@ -244,7 +259,12 @@ class OrderMailsTest {
     }
 
     private static Purchase purchase(int units, long total) {
-        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        var line =
+                new PricedLine(
+                        new ProductId(new UUID(0, 1)),
+                        LocalizedText.of("Margaux"),
+                        total / units,
+                        units);
         return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
@@ -58,7 +59,7 @@ class LossTest {
     }
 
     private StockReplenished restock(Instant at) {
-        return new StockReplenished(barolo, 1, "Barolo", 5, at, null);
+        return new StockReplenished(barolo, 1, LocalizedText.of("Barolo"), 5, at);
     }
 
     private OrderCanceled outOfStock(OrderId order) {
@@ -67,7 +68,7 @@ class LossTest {
                 3,
                 customer,
                 CancelReason.STOCK_OUT,
-                List.of(new Shortage(barolo, "Barolo", 2, 0)),
+                List.of(new Shortage(barolo, LocalizedText.of("Barolo"), 2, 0)),
                 null,
                 null,
                 CANCELED);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -164,15 +165,16 @@ class RestockServiceIT {
                         wine,
                         4,
                         new ReplenishmentId(wine.value()),
-                        "Barolo",
+                        LocalizedText.of("Barolo"),
                         60,
                         10,
                         "HTTP 503",
                         stockManager,
-                        now,
-                        null);
-        var suspended = new AdSuspensionRequested(wine, 2, "Barolo", adManager, now, null);
-        var resumed = new AdResumptionRequested(wine, 6, "Barolo", adManager, now, null);
+                        now);
+        var suspended =
+                new AdSuspensionRequested(wine, 2, LocalizedText.of("Barolo"), adManager, now);
+        var resumed =
+                new AdResumptionRequested(wine, 6, LocalizedText.of("Barolo"), adManager, now);
         var unheard = new ReplenishmentId(jane.value());
 
         for (int i = 0; i < 3; i++) {
@@ -182,7 +184,15 @@ class RestockServiceIT {
         }
         PRODUCTS.send(
                 new ReplenishmentFailed(
-                        wine, 8, unheard, "Barolo", 60, 10, "HTTP 503", null, now, null));
+                        wine,
+                        8,
+                        unheard,
+                        LocalizedText.of("Barolo"),
+                        60,
+                        10,
+                        "HTTP 503",
+                        null,
+                        now));
 
         await().untilAsserted(() -> {
             assertThat(SES.mailsTo(stockManager))
@@ -352,7 +362,8 @@ class RestockServiceIT {
             for (var one : wines) {
                 var start = new CyclicBarrier(3);
                 var restock =
-                        new StockReplenished(one, 1, "Barolo", 5, canceledAt.plusSeconds(1), null);
+                        new StockReplenished(
+                                one, 1, LocalizedText.of("Barolo"), 5, canceledAt.plusSeconds(1));
                 var lost =
                         IntStream.range(0, 4)
                                 .mapToObj(_ -> lost(newCustomer(), one, newOrder(), canceledAt))
@@ -845,7 +856,7 @@ class RestockServiceIT {
     }
 
     private StockReplenished replenished(long version, Instant at) {
-        return new StockReplenished(wine, version, "Barolo", 5, at, null);
+        return new StockReplenished(wine, version, LocalizedText.of("Barolo"), 5, at);
     }
 
     private OrderCanceled lost(CustomerId customer, OrderId order, Instant at) {
@@ -859,7 +870,7 @@ class RestockServiceIT {
                 3,
                 customer,
                 CancelReason.STOCK_OUT,
-                List.of(new Shortage(product, "Barolo", 2, 0)),
+                List.of(new Shortage(product, LocalizedText.of("Barolo"), 2, 0)),
                 null,
                 null,
                 at);
@@ -869,17 +880,17 @@ class RestockServiceIT {
         return new OrderCanceled(order, 9, jane, reason, List.of(), null, null, Instant.now());
     }
 
-    private OrderCompleted completed(OrderId order, Instant dueAt, boolean fromLine) {
+    private OrderCompleted completed(OrderId order, Instant dueAt, boolean fromQueue) {
         return new OrderCompleted(
                 order,
                 2,
                 jane,
-                List.of(new PricedLine(wine, "Barolo", 90_000, 2)),
+                List.of(new PricedLine(wine, LocalizedText.of("Barolo"), 90_000, 2)),
                 null,
                 180_000,
                 10_000,
                 170_000,
-                fromLine,
+                fromQueue,
                 dueAt,
                 null);
     }
@@ -1064,7 +1075,12 @@ class RestockServiceIT {
     }
 
     private static Purchase purchase(int units, long total) {
-        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        var line =
+                new PricedLine(
+                        new ProductId(new UUID(0, 1)),
+                        LocalizedText.of("Margaux"),
+                        total / units,
+                        units);
         return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.content.MailKind;
@@ -427,7 +428,8 @@ class MailsIT {
                 cause,
                 null,
                 new Customer(customer),
-                new NoticeMail.Restock(new ProductId(newCustomer().value()), "Barolo", 3, null));
+                new NoticeMail.Restock(
+                        new ProductId(newCustomer().value()), LocalizedText.of("Barolo"), 3));
     }
 
     private int settle(String... causes) {

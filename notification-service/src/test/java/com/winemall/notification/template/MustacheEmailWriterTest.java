@@ -66,7 +66,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_refusal_has_its_reason() {
-        var line = new Line("Barolo", new Amount(600_000), 2, "바롤로", 6);
+        var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
                 new FulfilmentMail.WithdrawalConfirmed(
                         ORDER, line, Instant.parse("2026-12-04T05:07:00Z"));
@@ -702,7 +702,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_restock_notice_has_links_to_the_wine_and_to_unsubscribe() {
         var wine = new ProductId(ORDER.value());
-        var facts = new NoticeMail.Restock(wine, "Château Margaux 2015", 1_200, null);
+        var facts = new NoticeMail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
 
         var korean = write(facts, HANEUL);
         var english = write(facts, JANE);
@@ -730,12 +730,11 @@ class MustacheEmailWriterTest {
                 new StaffMail.ReplenishmentFailed(
                         new ProductId(ORDER.value()),
                         new ReplenishmentId(ORDER.value()),
-                        "Barolo",
+                        LocalizedText.of("Barolo"),
                         1_200,
                         10,
                         "HTTP <503>",
-                        DUE,
-                        null);
+                        DUE);
 
         var korean = write(facts, KOREAN_STAFF);
         var english = write(facts, ENGLISH_STAFF);
@@ -760,8 +759,8 @@ class MustacheEmailWriterTest {
     @Test
     void an_ad_manager_gets_the_wine_and_the_time() {
         var wine = new ProductId(ORDER.value());
-        var suspension = new StaffMail.AdSuspension(wine, "Barolo", DUE, null);
-        var resumption = new StaffMail.AdResumption(wine, "Barolo", DUE, null);
+        var suspension = new StaffMail.AdSuspension(wine, LocalizedText.of("Barolo"), DUE);
+        var resumption = new StaffMail.AdResumption(wine, LocalizedText.of("Barolo"), DUE);
 
         assertThat(write(suspension, KOREAN_STAFF).subject())
                 .isEqualTo("[Test Cellar] 광고 중단 요청: Barolo");
@@ -832,10 +831,9 @@ class MustacheEmailWriterTest {
                         ORDER,
                         List.of(
                                 new Line(
-                                        "<img src=x onerror=alert(1)>",
+                                        LocalizedText.of("<img src=x onerror=alert(1)>"),
                                         new Amount(1),
                                         1,
-                                        null,
                                         null)),
                         null,
                         new Amount(1),
@@ -869,7 +867,7 @@ class MustacheEmailWriterTest {
     void each_mail_names_its_wine_in_the_readers_language(Language language) {
         var title = LocalizedText.of("Gaja Barbaresco 2019", "가야 바르바레스코 2019");
         var price = new Amount(420_000);
-        var lines = List.of(new Line(title.en(), price, 2, title.ko(), null));
+        var lines = List.of(new Line(title, price, 2, null));
         var contents =
                 List.of(
                         new FulfilmentMail.OrderShipped(ORDER, "CJ", "1", false, null, lines),
@@ -878,10 +876,9 @@ class MustacheEmailWriterTest {
                         new OrderMail.OrderRefunded(
                                 ORDER, price, null, null, List.of(), lines, null, null),
                         new StaffMail.NewOrder(ORDER, price, lines, null, true),
-                        new OutOfStock(
-                                ORDER, List.of(new Shortage(WINE, title.en(), 3, 1, title.ko()))),
-                        new NoticeMail.Restock(WINE, title.en(), 3, title.ko()),
-                        new StaffMail.AdSuspension(WINE, title.en(), Instant.EPOCH, title.ko()),
+                        new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
+                        new NoticeMail.Restock(WINE, title, 3),
+                        new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
                         new OfferMail.AllocationOffered(
                                 "Spring", 3, price, Instant.EPOCH, title, null, null, null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
@@ -912,7 +909,8 @@ class MustacheEmailWriterTest {
     @Test
     void a_mail_that_was_stored_without_a_korean_title_has_the_name_in_both_languages() {
         var stored =
-                "{\"productId\":\"%s\",\"name\":\"Barolo 2019\",\"available\":3}".formatted(WINE);
+                "{\"productId\":\"%s\",\"title\":{\"en\":\"Barolo 2019\"},\"available\":3}"
+                        .formatted(WINE);
 
         assertThat(writer.read(MailKind.RESTOCK, stored, null, Language.KOREAN))
                 .contains("Barolo 2019");
@@ -1032,7 +1030,7 @@ class MustacheEmailWriterTest {
         return new OutOfStock(
                 ORDER,
                 List.of(
-                        new Shortage(WINE, "Château Margaux 2015", 3, 1),
+                        new Shortage(WINE, LocalizedText.of("Château Margaux 2015"), 3, 1),
                         new Shortage(WINE, null, 1200, 0)));
     }
 }

@@ -104,7 +104,7 @@ final class Transition {
     // Replies.
 
     void reservation(StockReserved reserved) {
-        reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromLine());
+        reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromQueue());
     }
 
     void discount(long won, @Nullable Long minimum) {
@@ -165,10 +165,9 @@ final class Transition {
                         saga.version(),
                         saga.order().customerId(),
                         awaited.productId(),
-                        awaited.name(),
+                        awaited.title(),
                         awaited.position(),
-                        awaited.waitUntil(),
-                        awaited.nameKo()));
+                        awaited.waitUntil()));
     }
 
     /// Whether the customer would have too little time to pay.

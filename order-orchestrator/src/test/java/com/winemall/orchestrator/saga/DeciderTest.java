@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
@@ -128,7 +129,9 @@ class DeciderTest {
                                 order.orderId(),
                                 2,
                                 order.customerId(),
-                                List.of(new PricedLine(WINE, "Almaviva", 30_000, 2)),
+                                List.of(
+                                        new PricedLine(
+                                                WINE, LocalizedText.of("Almaviva"), 30_000, 2)),
                                 null,
                                 60_000,
                                 0,
@@ -252,10 +255,9 @@ class DeciderTest {
                                 2,
                                 order.customerId(),
                                 WINE,
-                                "Almaviva",
+                                LocalizedText.of("Almaviva"),
                                 3,
-                                order.waitUntil(),
-                                null));
+                                order.waitUntil()));
     }
 
     @Test
@@ -400,7 +402,7 @@ class DeciderTest {
     @Test
     void missing_stock_cancels_the_order_with_its_shortages() {
         var order = anOrder();
-        var shortage = new Shortage(WINE, "Almaviva", 2, 1);
+        var shortage = new Shortage(WINE, LocalizedText.of("Almaviva"), 2, 1);
 
         var decision =
                 reply(
@@ -1097,7 +1099,7 @@ class DeciderTest {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
-                List.of(new PricedLine(WINE, "Almaviva", 30_000, 2)),
+                List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 2)),
                 true,
                 heldUntil);
     }
@@ -1107,10 +1109,9 @@ class DeciderTest {
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 WINE,
-                "Almaviva",
+                LocalizedText.of("Almaviva"),
                 position,
-                order.waitUntil(),
-                null);
+                order.waitUntil());
     }
 
     private static StockReleased released(OrderPlaced order) {

@@ -22,6 +22,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -168,7 +169,7 @@ class PlaceOrderIT {
     @Test
     void missing_stock_cancels_the_order_with_its_shortages() {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrderWithCoupon());
-        var shortage = new Shortage(WINE, "Almaviva", 2, 1);
+        var shortage = new Shortage(WINE, LocalizedText.of("Almaviva"), 2, 1);
 
         mall.reply(rejected(order, CancelReason.STOCK_OUT, shortage));
 
@@ -258,19 +259,17 @@ class PlaceOrderIT {
                                 2,
                                 order.customerId(),
                                 WINE,
-                                "Almaviva",
+                                LocalizedText.of("Almaviva"),
                                 3,
-                                order.waitUntil(),
-                                null),
+                                order.waitUntil()),
                         new OrderAwaitingStock(
                                 order.orderId(),
                                 3,
                                 order.customerId(),
                                 WINE,
-                                "Almaviva",
+                                LocalizedText.of("Almaviva"),
                                 1,
-                                order.waitUntil(),
-                                null));
+                                order.waitUntil()));
         assertThat(completed.servedFromQueue()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(RESERVATION_WINDOW));
     }

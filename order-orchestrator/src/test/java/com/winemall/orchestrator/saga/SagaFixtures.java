@@ -3,6 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -138,7 +139,7 @@ final class SagaFixtures {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
-                List.of(new PricedLine(WINE, "Almaviva", PRICE, 2)),
+                List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), PRICE, 2)),
                 false,
                 heldUntil);
     }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
@@ -152,7 +153,7 @@ class StockReductionsTest {
                 order.orderId(),
                 6,
                 order.customerId(),
-                List.of(new PricedLine(WINE, "Almaviva", 30_000, 1)),
+                List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 1)),
                 LEFT,
                 30_000,
                 NOON,

@@ -5,6 +5,7 @@ import static com.winemall.order.Shop.ALMAVIVA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -115,7 +116,8 @@ class UnpaidOrdersIT {
         var order = shop.customer.order(wine, 166).expect(202).orderId();
         assertThat(shop.customer.order(wine, 1).expect(409).number("unpaid")).isEqualTo(996);
 
-        shop.saga.accept(order, new PricedLine(wine, "Margaux", 600, 166, null, 6), Shop.WINDOW);
+        shop.saga.accept(
+                order, new PricedLine(wine, LocalizedText.of("Margaux"), 600, 166, 6), Shop.WINDOW);
         shop.customer.awaitStatus(order, "NOTPAYED");
         assertThat(shop.get(order).number("/lines/0/packSize")).isEqualTo(6);
         assertThat(

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
@@ -708,7 +709,10 @@ class AllocationIT {
     }
 
     private void pay(OrderId order, Member member, int quantity) {
-        shop.saga.accept(order, new PricedLine(merchant.wine, "Almaviva", PRICE, quantity), WINDOW);
+        shop.saga.accept(
+                order,
+                new PricedLine(merchant.wine, LocalizedText.of("Almaviva"), PRICE, quantity),
+                WINDOW);
         as(member).awaitStatus(order, "NOTPAYED");
         shop.pay(order, as(member));
     }

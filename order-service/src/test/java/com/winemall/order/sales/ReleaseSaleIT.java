@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -1331,7 +1332,7 @@ class ReleaseSaleIT {
         var next = newGuest();
         var order = enter(event, winner, 3).orderId();
         enter(event, next, 2).expect(202);
-        saga.accept(order, new PricedLine(wine, "Almaviva", PRICE, 3), WINDOW);
+        saga.accept(order, new PricedLine(wine, LocalizedText.of("Almaviva"), PRICE, 3), WINDOW);
         winner.awaitStatus(order, "NOTPAYED");
 
         winner.post(order, "cancellation", Shop.linesOf(new OrderLine(wine, 2)));
@@ -1482,7 +1483,7 @@ class ReleaseSaleIT {
     }
 
     private void accept(OrderId order, Duration window) {
-        saga.accept(order, new PricedLine(wine, "Almaviva", PRICE, 1), window);
+        saga.accept(order, new PricedLine(wine, LocalizedText.of("Almaviva"), PRICE, 1), window);
     }
 
     private OrderId toPay(OrderId order, Client guest) {

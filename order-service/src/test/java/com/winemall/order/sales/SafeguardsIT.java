@@ -4,6 +4,7 @@ import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
@@ -233,7 +234,10 @@ class SafeguardsIT {
     }
 
     private OrderId acceptedOf(Client customer, OrderId order) {
-        shop.saga.accept(order, new PricedLine(merchant.wine, "Noon", 9_000, 1), Shop.WINDOW);
+        shop.saga.accept(
+                order,
+                new PricedLine(merchant.wine, LocalizedText.of("Noon"), 9_000, 1),
+                Shop.WINDOW);
         customer.awaitStatus(order, "NOTPAYED");
         return order;
     }

@@ -83,10 +83,9 @@ class Advertisements implements StockWatcher, DueRows {
                             new AdSuspensionRequested(
                                     ad.productId(),
                                     version,
-                                    ad.title().en(),
+                                    ad.title(),
                                     ad.adManagerEmail(),
-                                    now,
-                                    ad.title().ko())));
+                                    now)));
         }
     }
 
@@ -126,10 +125,9 @@ class Advertisements implements StockWatcher, DueRows {
                             new AdResumptionRequested(
                                     ad.productId(),
                                     version,
-                                    ad.title().en(),
+                                    ad.title(),
                                     ad.adManagerEmail(),
-                                    clock.instant(),
-                                    ad.title().ko())));
+                                    clock.instant())));
         }
     }
 

@@ -47,8 +47,7 @@ public record Product(
     @JsonInclude(content = JsonInclude.Include.ALWAYS)
     Map<String, @Nullable String> translatedFields() {
         var fields = translations.fields();
-        Translations.LANGUAGES.forEach(
-                it -> fields.put(it.field("title"), titles.in(it)));
+        Translations.LANGUAGES.forEach(it -> fields.put(it.field("title"), titles.in(it)));
         return fields;
     }
 }

@@ -32,7 +32,8 @@ public class ProductSchemas implements OpenApiCustomizer {
                             !it.isTranslation()
                                     || it.name()
                                             .equals(
-                                                    Language.KOREAN.field(it.declaration().getName())))
+                                                    Language.KOREAN.field(
+                                                            it.declaration().getName())))
                     .toList();
 
     @Override

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.StringUtils;
 
 /// The texts of a [Wine] in other languages than English. Requests, answers and files name each one
 /// by its field and its language, such as `nameKo`.
@@ -29,8 +28,7 @@ public record Translations(Map<String, Map<String, String>> byLanguage) {
     /// Returns the name of a field, followed by the names of its translations.
     public static List<String> namesOf(String field) {
         return FIELDS.contains(field)
-                ? Languages.all().stream().map(it -> it.field(field))
-                        .toList()
+                ? Languages.all().stream().map(it -> it.field(field)).toList()
                 : List.of(field);
     }
 

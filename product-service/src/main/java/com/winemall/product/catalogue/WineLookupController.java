@@ -1,6 +1,5 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.starter.calls.api.WineLookup;

@@ -147,13 +147,12 @@ class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
                                                 request.productId(),
                                                 version,
                                                 request.id(),
-                                                failure.title().en(),
+                                                failure.title(),
                                                 request.quantity(),
                                                 failure.attempts(),
                                                 reason,
                                                 failure.stockManagerEmail(),
-                                                now,
-                                                failure.title().ko())));
+                                                now)));
                         deadLetters.add(message(request), CONSUMER, reason, failure.attempts());
                         logged(Level.ERROR, request)
                                 .addKeyValue("reason", reason)

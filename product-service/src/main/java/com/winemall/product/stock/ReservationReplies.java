@@ -80,10 +80,9 @@ final class ReservationReplies {
                 hold.commandId(),
                 hold.orderId(),
                 hold.productId(),
-                titleOf(hold).en(),
+                titleOf(hold),
                 waiting.position(),
-                waiting.waitUntil(),
-                titleOf(hold).ko());
+                waiting.waitUntil());
     }
 
     private static boolean isShort(Hold hold, CancelReason why, int available) {
@@ -95,23 +94,13 @@ final class ReservationReplies {
     }
 
     private static Shortage shortage(Hold hold, int available) {
-        var title = hold.title();
-        return title == null
-                ? new Shortage(hold.productId(), null, hold.quantity(), available)
-                : new Shortage(
-                        hold.productId(), title.en(), hold.quantity(), available, title.ko());
+        return new Shortage(hold.productId(), hold.title(), hold.quantity(), available);
     }
 
     private static PricedLine pricedLine(Hold hold, @Nullable Stock stock) {
         Integer packSize = stock == null || stock.packSize() == 1 ? null : stock.packSize();
         var title = titleOf(hold);
-        return new PricedLine(
-                hold.productId(),
-                title.en(),
-                hold.unitPrice(),
-                hold.quantity(),
-                title.ko(),
-                packSize);
+        return new PricedLine(hold.productId(), title, hold.unitPrice(), hold.quantity(), packSize);
     }
 
     private static LocalizedText titleOf(Hold hold) {

@@ -99,9 +99,7 @@ public final class Stock {
     /// them.
     Optional<ProductEvent> events(Instant now) {
         if (isReplenished()) {
-            return Optional.of(
-                    new StockReplenished(
-                            productId, version(), title.en(), available(), now, title.ko()));
+            return Optional.of(new StockReplenished(productId, version(), title, available(), now));
         }
         return isDepleted()
                 ? Optional.of(new StockDepleted(productId, version(), title.en(), now))

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -632,11 +633,17 @@ class AllotmentTest {
 
     private static Shortage shortage(ProductId wine, int requested, int available) {
         return new Shortage(
-                wine, RememberedStocks.NAME, requested, available, RememberedStocks.NAME_KO);
+                wine,
+                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                requested,
+                available);
     }
 
     private static PricedLine line(ProductId wine, long price, int quantity) {
         return new PricedLine(
-                wine, RememberedStocks.NAME, price, quantity, RememberedStocks.NAME_KO);
+                wine,
+                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                price,
+                quantity);
     }
 }

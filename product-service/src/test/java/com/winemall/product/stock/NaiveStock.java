@@ -1,6 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -437,10 +438,11 @@ final class NaiveStock {
                                 List.of(
                                         new PricedLine(
                                                 wine,
-                                                RememberedStocks.NAME,
+                                                LocalizedText.of(
+                                                        RememberedStocks.NAME,
+                                                        RememberedStocks.NAME_KO),
                                                 price,
-                                                quantity,
-                                                RememberedStocks.NAME_KO)),
+                                                quantity)),
                                 fromQueue,
                                 heldUntil);
                 case WAITING ->
@@ -448,10 +450,9 @@ final class NaiveStock {
                                 asked.commandId(),
                                 asked.orderId(),
                                 wine,
-                                RememberedStocks.NAME,
+                                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
                                 position,
-                                asked.waitUntil(),
-                                RememberedStocks.NAME_KO);
+                                asked.waitUntil());
                 case REFUSED -> rejected(asked, reason, shortages());
                 case NONE, RELEASED, RETURNED -> rejected(asked, CancelReason.OVERDUE, List.of());
             };
@@ -464,10 +465,10 @@ final class NaiveStock {
                     ? List.of(
                             new Shortage(
                                     wine,
-                                    RememberedStocks.NAME,
+                                    LocalizedText.of(
+                                            RememberedStocks.NAME, RememberedStocks.NAME_KO),
                                     quantity,
-                                    available,
-                                    RememberedStocks.NAME_KO))
+                                    available))
                     : List.of();
         }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -98,10 +99,10 @@ class StockBatchTest {
                                 NOON.plus(HOLD),
                                 new PricedLine(
                                         ALMAVIVA,
-                                        RememberedStocks.NAME,
+                                        LocalizedText.of(
+                                                RememberedStocks.NAME, RememberedStocks.NAME_KO),
                                         9_000,
-                                        1,
-                                        RememberedStocks.NAME_KO)));
+                                        1)));
         waitFor(order(2), units(ALMAVIVA, 2));
         receive(ALMAVIVA, 1);
         assertThat(reserve(order(3), agreed)).isInstanceOf(StockRejected.class);
@@ -846,10 +847,9 @@ class StockBatchTest {
                 reserveId(order),
                 order,
                 ALMAVIVA,
-                RememberedStocks.NAME,
+                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
                 position,
-                WAIT_UNTIL,
-                RememberedStocks.NAME_KO);
+                WAIT_UNTIL);
     }
 
     private static StockDepleted depleted(long version, Instant at) {
@@ -858,20 +858,26 @@ class StockBatchTest {
 
     private static StockReplenished replenished(long version, int available, Instant at) {
         return new StockReplenished(
-                ALMAVIVA, version, RememberedStocks.NAME, available, at, RememberedStocks.NAME_KO);
+                ALMAVIVA,
+                version,
+                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                available,
+                at);
     }
 
     private static Shortage shortage(ProductId wine, int requested, int available) {
         return new Shortage(
-                wine, RememberedStocks.NAME, requested, available, RememberedStocks.NAME_KO);
+                wine,
+                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
+                requested,
+                available);
     }
 
     private static PricedLine line(ProductId wine, int quantity) {
         return new PricedLine(
                 wine,
-                RememberedStocks.NAME,
+                LocalizedText.of(RememberedStocks.NAME, RememberedStocks.NAME_KO),
                 RememberedStocks.PRICE,
-                quantity,
-                RememberedStocks.NAME_KO);
+                quantity);
     }
 }

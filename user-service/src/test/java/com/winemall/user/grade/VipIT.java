@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -192,7 +193,7 @@ class VipIT {
         var wine = new ProductId(new UUID(0, 1));
         var cases =
                 new Purchase(
-                        List.of(new PricedLine(wine, "Margaux", 600_000, 18, null, 6)),
+                        List.of(new PricedLine(wine, LocalizedText.of("Margaux"), 600_000, 18, 6)),
                         0,
                         null,
                         null,
@@ -426,7 +427,12 @@ class VipIT {
     }
 
     private static Purchase purchase(int units, long total) {
-        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        var line =
+                new PricedLine(
+                        new ProductId(new UUID(0, 1)),
+                        LocalizedText.of("Margaux"),
+                        total / units,
+                        units);
         return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

@@ -4,12 +4,12 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.Titled;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
@@ -62,18 +62,16 @@ public sealed interface OrderOutcome extends Message {
     /// The order is queued for stock. Sent again when its position changes.
     ///
     /// @param position from 1
-    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("OrderAwaitingStock")
     record OrderAwaitingStock(
             OrderId orderId,
             long version,
             CustomerId customerId,
             ProductId productId,
-            String name,
+            LocalizedText title,
             int position,
-            Instant waitUntil,
-            @Nullable String nameKo)
-            implements OrderOutcome, Titled {}
+            Instant waitUntil)
+            implements OrderOutcome {}
 
     /// The units of the order left the stock: the payment can be captured.
     @WireName("OrderStockCommitted")

@@ -1,9 +1,9 @@
 package com.winemall.contracts.product;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.Titled;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -38,57 +38,42 @@ public sealed interface ProductEvent extends Message {
     /// The product is for sale again, after its queue was served.
     ///
     /// @param available units that are for sale now
-    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("StockReplenished")
     record StockReplenished(
-            ProductId productId,
-            long version,
-            String name,
-            int available,
-            Instant at,
-            @Nullable String nameKo)
-            implements ProductEvent, Titled {}
+            ProductId productId, long version, LocalizedText title, int available, Instant at)
+            implements ProductEvent {}
 
     /// The factory did not accept the request after all attempts. The stock manager has to act.
-    ///
-    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("ReplenishmentFailed")
     record ReplenishmentFailed(
             ProductId productId,
             long version,
             ReplenishmentId replenishmentId,
-            String name,
+            LocalizedText title,
             int quantity,
             int attempts,
             String lastError,
             @Nullable String stockManagerEmail,
-            Instant at,
-            @Nullable String nameKo)
-            implements ProductEvent, Titled {}
+            Instant at)
+            implements ProductEvent {}
 
     /// An advertised product is out of stock: suspend its advertisement.
-    ///
-    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("AdSuspensionRequested")
     record AdSuspensionRequested(
             ProductId productId,
             long version,
-            String name,
+            LocalizedText title,
             String adManagerEmail,
-            Instant at,
-            @Nullable String nameKo)
-            implements ProductEvent, Titled {}
+            Instant at)
+            implements ProductEvent {}
 
     /// An advertised product is in stock again: resume its advertisement.
-    ///
-    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("AdResumptionRequested")
     record AdResumptionRequested(
             ProductId productId,
             long version,
-            String name,
+            LocalizedText title,
             String adManagerEmail,
-            Instant at,
-            @Nullable String nameKo)
-            implements ProductEvent, Titled {}
+            Instant at)
+            implements ProductEvent {}
 }

@@ -26,7 +26,8 @@ public sealed interface AllotmentReply extends OrderReply {
     ///
     /// @param quantity includes the units that `ReduceAllotment` has taken out
     /// @param price of one unit in minor units
-    /// @param wine its title; absent from services of the version before
+    /// @param wine its title; absent only if the reply is repeated after the sale has ended and its
+    ///   wine was deleted
     @WireName("StockAllotted")
     record StockAllotted(
             CommandId commandId,

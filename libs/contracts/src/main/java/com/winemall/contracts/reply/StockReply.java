@@ -2,29 +2,28 @@ package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.Titled;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's stock.
 public sealed interface StockReply extends SagaReply {
 
     /// All lines of the order are reserved.
     ///
-    /// @param fromLine whether the order was queued for stock
+    /// @param fromQueue whether the order was queued for stock
     /// @param heldUntil when the hold expires
     @WireName("StockReserved")
     record StockReserved(
             CommandId commandId,
             OrderId orderId,
             List<PricedLine> lines,
-            boolean fromLine,
+            boolean fromQueue,
             Instant heldUntil)
             implements StockReply {
         public StockReserved {
@@ -50,17 +49,15 @@ public sealed interface StockReply extends SagaReply {
     /// `StockReserved` or `StockRejected` with the same command id.
     ///
     /// @param position from 1
-    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("StockAwaited")
     record StockAwaited(
             CommandId commandId,
             OrderId orderId,
             ProductId productId,
-            String name,
+            LocalizedText title,
             int position,
-            Instant waitUntil,
-            @Nullable String nameKo)
-            implements StockReply, Titled {}
+            Instant waitUntil)
+            implements StockReply {}
 
     /// The units of the order left the stock.
     @WireName("StockCommitted")

@@ -72,9 +72,7 @@ class JdbcSagaQueries implements SagaQueries {
     private static final String HAS_TEXT =
             """
             (lower(order_placed ->> 'couponCode') = :text
-             or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].name')::text), :text)
-                > 0
-             or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].nameKo')::text), :text)
+             or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].title.*')::text), :text)
                 > 0
              or strpos(lower(data -> 'cancellation' ->> 'note'), :text) > 0)
             """;

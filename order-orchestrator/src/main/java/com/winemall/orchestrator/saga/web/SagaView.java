@@ -1,13 +1,16 @@
 package com.winemall.orchestrator.saga.web;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.Titled;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
@@ -34,7 +37,7 @@ record SagaView(
         @Nullable String stuckReason,
         @Nullable CancelReason reason,
         @Nullable CouponProblem couponProblem,
-        @Nullable List<Shortage> shortages,
+        @Nullable List<ShortageView> shortages,
         boolean paused,
         Instant createdAt,
         Instant updatedAt,
@@ -61,7 +64,9 @@ record SagaView(
                 stuckReason,
                 saga.cancelReason(),
                 cancellation == null ? null : cancellation.couponProblem(),
-                cancellation == null ? null : cancellation.shortages(),
+                cancellation == null || cancellation.shortages() == null
+                        ? null
+                        : cancellation.shortages().stream().map(ShortageView::of).toList(),
                 saga.paused(),
                 entry.createdAt(),
                 entry.updatedAt(),
@@ -75,9 +80,9 @@ record SagaView(
     record LineView(
             ProductId productId,
             int quantity,
-            @Nullable String name,
-            @Nullable String nameKo,
-            @Nullable Integer left) {
+            @JsonIgnore @Nullable LocalizedText title,
+            @Nullable Integer left)
+            implements Titled {
 
         private LineView after(@Nullable OrderReduced reduced) {
             return reduced == null
@@ -85,8 +90,7 @@ record SagaView(
                     : reduced.left().stream()
                             .filter(it -> it.productId().equals(productId))
                             .findFirst()
-                            .map(it ->
-                                    new LineView(productId, quantity, name, nameKo, it.quantity()))
+                            .map(it -> new LineView(productId, quantity, title, it.quantity()))
                             .orElse(this);
         }
 
@@ -95,18 +99,30 @@ record SagaView(
             return reservation == null
                     ? saga.order().lines().stream()
                             .map(line ->
-                                    new LineView(
-                                            line.productId(), line.quantity(), null, null, null))
+                                    new LineView(line.productId(), line.quantity(), null, null))
                             .toList()
                     : reservation.lines().stream()
                             .map(line ->
                                     new LineView(
-                                            line.productId(),
-                                            line.quantity(),
-                                            line.name(),
-                                            line.nameKo(),
-                                            null))
+                                            line.productId(), line.quantity(), line.title(), null))
                             .toList();
+        }
+    }
+
+    @Schema(name = "Shortage")
+    record ShortageView(
+            ProductId productId,
+            @JsonIgnore @Nullable LocalizedText title,
+            int requested,
+            int available)
+            implements Titled {
+
+        static ShortageView of(Shortage shortage) {
+            return new ShortageView(
+                    shortage.productId(),
+                    shortage.title(),
+                    shortage.requested(),
+                    shortage.available());
         }
     }
 

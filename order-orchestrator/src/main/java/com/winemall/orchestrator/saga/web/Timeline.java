@@ -136,7 +136,7 @@ final class Timeline {
     private void add(LogEntry entry, SagaReply reply) {
         switch (reply) {
             case StockReserved reserved -> {
-                var key = reserved.fromLine() ? "stock.served" : "stock.reserved";
+                var key = reserved.fromQueue() ? "stock.served" : "stock.reserved";
                 var detail = texts.sentence(key, time(reserved.heldUntil()));
                 var next = saga.hasCoupon() ? " " + texts.sentence("coupon.next") : "";
                 int bottles = Bottles.sum(reserved.lines(), PricedLine::bottles).count();

@@ -4,6 +4,7 @@ import static com.winemall.orchestrator.OtherServices.WINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
@@ -46,7 +47,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class SagaArchiveIT {
 
-    private static final PricedLine BOTTLE = new PricedLine(WINE, "Almaviva", 30_000, 1);
+    private static final PricedLine BOTTLE =
+            new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 1);
 
     @Autowired private Housekeeping housekeeping;
     private final SagaArchive archive;
@@ -199,7 +201,12 @@ class SagaArchiveIT {
     }
 
     private static Purchase purchase(int units, long total) {
-        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        var line =
+                new PricedLine(
+                        new ProductId(new UUID(0, 1)),
+                        LocalizedText.of("Margaux"),
+                        total / units,
+                        units);
         return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

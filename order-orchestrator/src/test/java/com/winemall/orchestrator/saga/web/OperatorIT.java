@@ -14,6 +14,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Topic;
@@ -119,7 +120,11 @@ class OperatorIT {
     void sagas_are_found_by_state_reason_stuck_order_and_customer_newest_first() {
         var customer = someone();
         var ended = mall.bringTo(SagaState.CHECK_STOCK, orderOf(customer));
-        mall.reply(rejected(ended, CancelReason.STOCK_OUT, new Shortage(WINE, "Almaviva", 2, 0)));
+        mall.reply(
+                rejected(
+                        ended,
+                        CancelReason.STOCK_OUT,
+                        new Shortage(WINE, LocalizedText.of("Almaviva"), 2, 0)));
         mall.awaitOutcome(ended, OrderCanceled.class);
         var accepted = mall.bringTo(SagaState.ORDER_COMPLETED, orderOf(customer));
         var silent = mall.bringTo(SagaState.CHECK_STOCK, orderOf(customer));
@@ -155,7 +160,11 @@ class OperatorIT {
     void the_summary_counts_open_and_ended_sagas() {
         var before = summary();
         var ended = mall.bringTo(SagaState.CHECK_STOCK, orderOf(someone()));
-        mall.reply(rejected(ended, CancelReason.STOCK_OUT, new Shortage(WINE, "Almaviva", 2, 0)));
+        mall.reply(
+                rejected(
+                        ended,
+                        CancelReason.STOCK_OUT,
+                        new Shortage(WINE, LocalizedText.of("Almaviva"), 2, 0)));
         mall.awaitOutcome(ended, OrderCanceled.class);
         mall.bringTo(SagaState.ORDER_COMPLETED, orderOf(someone()));
 
@@ -333,7 +342,11 @@ class OperatorIT {
     void a_saga_that_ended_while_it_was_paused_is_not_stuck() {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         move(order, "pause", null).expectStatus().isAccepted();
-        mall.reply(rejected(order, CancelReason.STOCK_OUT, new Shortage(WINE, "Almaviva", 2, 0)));
+        mall.reply(
+                rejected(
+                        order,
+                        CancelReason.STOCK_OUT,
+                        new Shortage(WINE, LocalizedText.of("Almaviva"), 2, 0)));
         mall.awaitOutcome(order, OrderCanceled.class);
 
         assertThat(saga(order).get("stuckReason")).isNull();

@@ -199,7 +199,12 @@ class TimelineIT {
         var id = order.orderId();
         var customer = order.customerId();
         var now = clock.instant();
-        var line = new PricedLine(order.lines().getFirst().productId(), "Barolo", 20_000, 1);
+        var line =
+                new PricedLine(
+                        order.lines().getFirst().productId(),
+                        LocalizedText.of("Barolo"),
+                        20_000,
+                        1);
         mall.publish(paid(order, 4));
         mall.publish(shipped(order, 5));
         mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
@@ -439,8 +444,12 @@ class TimelineIT {
                 rejected(
                         order,
                         CancelReason.STOCK_OUT,
-                        new Shortage(WINE, "Almaviva", 2, 1),
-                        new Shortage(new ProductId(UUID.randomUUID()), "Opus One", 3, 0),
+                        new Shortage(WINE, LocalizedText.of("Almaviva"), 2, 1),
+                        new Shortage(
+                                new ProductId(UUID.randomUUID()),
+                                LocalizedText.of("Opus One"),
+                                3,
+                                0),
                         new Shortage(unknown, null, 1, 0)));
         mall.awaitOutcome(order, OrderCanceled.class);
 
@@ -784,7 +793,7 @@ class TimelineIT {
                             order.orderId(),
                             version,
                             order.customerId(),
-                            List.of(new PricedLine(wine, "Almaviva", 30_000, 1)),
+                            List.of(new PricedLine(wine, LocalizedText.of("Almaviva"), 30_000, 1)),
                             List.of(new ReducedLine(wine, 12 - version, 0)),
                             0,
                             clock.instant(),
@@ -847,7 +856,12 @@ class TimelineIT {
             String step, String outcome, @Nullable String reason, @Nullable String detail) {}
 
     private static Purchase purchase(int units, long total) {
-        var line = new PricedLine(new ProductId(new UUID(0, 1)), "Margaux", total / units, units);
+        var line =
+                new PricedLine(
+                        new ProductId(new UUID(0, 1)),
+                        LocalizedText.of("Margaux"),
+                        total / units,
+                        units);
         return new Purchase(List.of(line), 0, null, null, false, null, null, null);
     }
 }

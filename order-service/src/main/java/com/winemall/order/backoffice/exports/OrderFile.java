@@ -88,7 +88,7 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
 
     /// Returns the wine's id as long as the order does not know its title.
     static LocalizedText titleOf(LineItem line) {
-        return line.name() == null
+        return line.title() == null
                 ? LocalizedText.of(line.productId().toString(), null)
                 : line.priced().title();
     }

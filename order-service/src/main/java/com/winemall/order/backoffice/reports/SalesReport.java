@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.Titled;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -42,7 +43,8 @@ record SalesReport(
             String nameKo,
             @JsonIgnore LocalizedText title,
             @Nullable String sku,
-            SalesFigures figures) {}
+            SalesFigures figures)
+            implements Titled {}
 
     /// @param name absent for a former customer, and so is `email`
     record CustomerSales(

@@ -34,7 +34,7 @@ public record Split(Map<Subject, Share> shares) {
     }
 
     private static Split sum(List<LineItem> lines, Function<LineItem, Split> part) {
-        return lines.stream().filter(it -> it.name() != null).map(part).reduce(NONE, Split::plus);
+        return lines.stream().filter(it -> it.title() != null).map(part).reduce(NONE, Split::plus);
     }
 
     public long total() {

@@ -42,8 +42,7 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                         .orElse(null);
         return new LineItem(
                 line.productId(),
-                line.name(),
-                line.nameKo(),
+                line.title(),
                 line.unitPrice(),
                 line.quantity(),
                 shownPrice,

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.Bottles;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Units;
@@ -9,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A wine of an order.
 ///
-/// @param name the wine's title; absent until stock is reserved
-/// @param nameKo its Korean title; also absent in the orders of earlier versions
+/// @param title absent until stock is reserved
 /// @param unitPrice in minor units; until stock is reserved 0, or the agreed price
 /// @param quantity 0 if the line was cancelled or refunded
 /// @param shownPrice that the customer was shown before ordering, for one unit; if the unit price
@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param goodwill the part of the discount that staff have refunded as an amount, in minor units
 public record LineItem(
         ProductId productId,
-        @Nullable String name,
-        @Nullable String nameKo,
+        @Nullable LocalizedText title,
         long unitPrice,
         int quantity,
         @Nullable Long shownPrice,
@@ -33,12 +32,12 @@ public record LineItem(
 
     /// A line without name and price.
     public static LineItem ordered(ProductId productId, int quantity, @Nullable Long shownPrice) {
-        return new LineItem(productId, null, null, 0, quantity, shownPrice, 0, 0, null, 0);
+        return new LineItem(productId, null, 0, quantity, shownPrice, 0, 0, null, 0);
     }
 
     /// A line whose price does not depend on the list price.
     public static LineItem agreed(ProductId productId, int quantity, long unitPrice) {
-        return new LineItem(productId, null, null, unitPrice, quantity, unitPrice, 0, 0, null, 0);
+        return new LineItem(productId, null, unitPrice, quantity, unitPrice, 0, 0, null, 0);
     }
 
     public Units units() {
@@ -68,7 +67,7 @@ public record LineItem(
     /// the name is unknown until then.
     public PricedLine priced() {
         return new PricedLine(
-                productId, Objects.requireNonNull(name), unitPrice, quantity, nameKo, packSize);
+                productId, Objects.requireNonNull(title), unitPrice, quantity, packSize);
     }
 
     /// Returns the coupon's part of the discount, in minor units.
@@ -113,15 +112,6 @@ public record LineItem(
 
     private LineItem with(int units, long share, int lost, long granted) {
         return new LineItem(
-                productId,
-                name,
-                nameKo,
-                unitPrice,
-                units,
-                shownPrice,
-                share,
-                lost,
-                packSize,
-                granted);
+                productId, title, unitPrice, units, shownPrice, share, lost, packSize, granted);
     }
 }

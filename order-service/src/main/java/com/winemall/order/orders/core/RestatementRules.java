@@ -78,10 +78,9 @@ public record RestatementRules(Order order, OrderBatch batch) {
                         .sum();
         return new PricedLine(
                 line.productId(),
-                Objects.requireNonNull(line.name()),
+                Objects.requireNonNull(line.title()),
                 line.unitPrice(),
                 line.quantity() + removed,
-                line.nameKo(),
                 line.packSize());
     }
 

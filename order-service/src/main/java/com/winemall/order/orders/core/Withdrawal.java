@@ -33,7 +33,7 @@ public record Withdrawal(
                 id,
                 order,
                 line.productId(),
-                line.name(),
+                line.title().en(),
                 quantity,
                 Status.REQUESTED,
                 now,

@@ -44,8 +44,7 @@ class JdbcOrderList implements OrderList {
             (lower(coupon_code) = :text
              or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
                 @> to_jsonb(:text::text)
-             or strpos(lower(jsonb_path_query_array(lines, '$[*].name')::text), :text) > 0
-             or strpos(lower(jsonb_path_query_array(lines, '$[*].nameKo')::text), :text) > 0)
+             or strpos(lower(jsonb_path_query_array(lines, '$[*].title.*')::text), :text) > 0)
             """;
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");

@@ -227,7 +227,11 @@ class RefundController {
 
         private static List<LineView> linesOf(Reduction reduction) {
             return reduction.removed().stream()
-                    .map(line -> new LineView(line.productId(), line.name(), line.quantity()))
+                    .map(line ->
+                            new LineView(
+                                    line.productId(),
+                                    line.title() == null ? null : line.title().en(),
+                                    line.quantity()))
                     .toList();
         }
 

@@ -1,11 +1,14 @@
 package com.winemall.order.orders.web;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.Titled;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.Conditions;
 import com.winemall.order.orders.core.Fulfilment;
@@ -161,29 +164,26 @@ public record OrderView(
         }
     }
 
-    /// @param name the wine's title when its stock was reserved
-    /// @param nameKo its Korean title; absent in orders of earlier versions, whose `name` lacks the
-    ///   producer
+    /// @param title the wine's title when its stock was reserved
     /// @param discount the line's share of the order's discount
     /// @param shownPrice the price of one unit that the customer was shown; present only if it was
     ///   lower than the unit price
     /// @param packSize the bottles in one unit; absent for single bottles
     public record LineView(
             ProductId productId,
-            @Nullable String name,
-            @Nullable String nameKo,
+            @JsonIgnore @Nullable LocalizedText title,
             long unitPrice,
             int quantity,
             long amount,
             long discount,
             @Nullable Long shownPrice,
-            @Nullable Integer packSize) {
+            @Nullable Integer packSize)
+            implements Titled {
 
         static LineView of(LineItem line) {
             return new LineView(
                     line.productId(),
-                    line.name(),
-                    line.nameKo(),
+                    line.title(),
                     line.unitPrice(),
                     line.quantity(),
                     line.amount(),

@@ -132,7 +132,7 @@ class OrderRepairController implements OrderRepairApi {
                 lines.stream()
                         .map(it -> new ReducedLine(it.productId(), it.quantity(), it.writtenOff()))
                         .toList(),
-                lines.stream().filter(it -> it.name() != null).map(LineItem::priced).toList(),
+                lines.stream().filter(it -> it.title() != null).map(LineItem::priced).toList(),
                 order.bill().discount(),
                 lines.stream().mapToLong(it -> it.discount() - it.goodwill()).sum(),
                 order.sagaVersion(),

@@ -161,7 +161,7 @@ class AllOrdersIT {
                             agreed_delivery_cost, withdrawal_days)
                         select :id::uuid, :customer, 'CANCELLED', 'OPERATOR',
                                jsonb_build_array(jsonb_build_object(
-                                   'productId', :wine::text, 'name', 'Almaviva', 'unitPrice', 1000,
+                                   'productId', :wine::text, 'title', jsonb_build_object('en', 'Almaviva'), 'unitPrice', 1000,
                                    'quantity', 1, 'discount', 0, 'writtenOff', 0, 'goodwill', 0)),
                                'CANCEL', now(), 1, now(), now(), 0, 7
                         """)

@@ -3,6 +3,7 @@ package com.winemall.order.backoffice.exports;
 import static com.winemall.starter.jdbc.SqlTable.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -91,8 +92,11 @@ class SpreadsheetsIT {
         var lines =
                 List.of(
                         new PricedLine(
-                                Shop.ALMAVIVA, "Gaja Barbaresco 2019", 30_000, 2, "가야 바르바레스코 2019"),
-                        new PricedLine(Shop.BAROLO, "Barolo", 20_000, 1));
+                                Shop.ALMAVIVA,
+                                LocalizedText.of("Gaja Barbaresco 2019", "가야 바르바레스코 2019"),
+                                30_000,
+                                2),
+                        new PricedLine(Shop.BAROLO, LocalizedText.of("Barolo"), 20_000, 1));
         shop.saga.send(Saga.completed(order, lines, 0, 0, Shop.WINDOW));
         shop.customer.awaitStatus(order, "NOTPAYED");
         var path = "/api/orders?scope=all&q=" + URLEncoder.encode("바르바레스코", StandardCharsets.UTF_8);

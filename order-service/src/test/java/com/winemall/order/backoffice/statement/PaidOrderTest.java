@@ -3,6 +3,7 @@ package com.winemall.order.backoffice.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
@@ -47,7 +48,9 @@ class PaidOrderTest {
     void a_refund_of_an_amount_lowers_only_what_it_was_for() {
         reduced(50, 0, 0);
         returned(Kind.REFUND, 50);
-        var lowered = new LineItem(b(1, 0).productId(), "B", null, 200, 1, null, 50, 0, null, 50);
+        var lowered =
+                new LineItem(
+                        b(1, 0).productId(), LocalizedText.of("B"), 200, 1, null, 50, 0, null, 50);
 
         assertThat(bookings(550, 50, a(1, 0), lowered))
                 .containsExactly("PAYMENT A 1 300, B 1 200, DELIVERY 0 50", "REFUND B 0 -50");
@@ -137,7 +140,8 @@ class PaidOrderTest {
 
     @Test
     void a_case_counts_with_its_bottles_and_the_lines_have_the_vat_of_the_total() {
-        var cases = new LineItem(a(1, 0).productId(), "A", null, 52, 2, null, 0, 0, 6, 0);
+        var cases =
+                new LineItem(a(1, 0).productId(), LocalizedText.of("A"), 52, 2, null, 0, 0, 6, 0);
 
         var payment = order(312, 104, cases, b(1, 96)).bookings().getFirst();
 
@@ -150,8 +154,7 @@ class PaidOrderTest {
     private static LineItem a(int quantity, long discount) {
         return new LineItem(
                 new ProductId(new UUID(0, 1)),
-                "A",
-                null,
+                LocalizedText.of("A"),
                 300,
                 quantity,
                 null,
@@ -164,8 +167,7 @@ class PaidOrderTest {
     private static LineItem b(int quantity, long discount) {
         return new LineItem(
                 new ProductId(new UUID(0, 2)),
-                "B",
-                null,
+                LocalizedText.of("B"),
                 200,
                 quantity,
                 null,

@@ -7,6 +7,7 @@ import static com.winemall.order.Shop.refundOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -134,7 +135,7 @@ class WithdrawalIT {
         shop.saga.send(
                 Saga.completed(
                         replacement,
-                        List.of(new PricedLine(BAROLO, "Barolo", 20_000, 1)),
+                        List.of(new PricedLine(BAROLO, LocalizedText.of("Barolo"), 20_000, 1)),
                         20_000,
                         0,
                         Shop.WINDOW));

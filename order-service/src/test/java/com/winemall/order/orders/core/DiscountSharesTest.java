@@ -3,6 +3,7 @@ package com.winemall.order.orders.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import java.util.List;
 import java.util.Random;
@@ -61,8 +62,7 @@ class DiscountSharesTest {
     private static LineItem line(long unitPrice, int quantity) {
         return new LineItem(
                 new ProductId(new UUID(0, unitPrice)),
-                "A wine",
-                null,
+                LocalizedText.of("A wine"),
                 unitPrice,
                 quantity,
                 null,

@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -44,8 +45,25 @@ class LockedOrderTest {
         var lines =
                 List.of(
                         new LineItem(
-                                ALMAVIVA, "Almaviva", null, 30_000, 2, 29_000L, 750, 0, null, 0),
-                        new LineItem(BAROLO, "Barolo", null, 20_000, 1, null, 250, 0, null, 0));
+                                ALMAVIVA,
+                                LocalizedText.of("Almaviva"),
+                                30_000,
+                                2,
+                                29_000L,
+                                750,
+                                0,
+                                null,
+                                0),
+                        new LineItem(
+                                BAROLO,
+                                LocalizedText.of("Barolo"),
+                                20_000,
+                                1,
+                                null,
+                                250,
+                                0,
+                                null,
+                                0));
         assertThat(it.order.bill()).isEqualTo(new Bill(lines, 80_000, 1_000, 0));
         assertThat(it.order)
                 .extracting(
@@ -94,7 +112,16 @@ class LockedOrderTest {
     @CsvSource({"29000, true", "30000, false", "31000, false", ", false"})
     void a_price_that_has_risen_since_the_customer_saw_it_is_told(Long shown, boolean isTold) {
         assertThat(
-                        new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 1, shown, 0, 0, null, 0)
+                        new LineItem(
+                                        ALMAVIVA,
+                                        LocalizedText.of("Almaviva"),
+                                        30_000,
+                                        1,
+                                        shown,
+                                        0,
+                                        0,
+                                        null,
+                                        0)
                                 .hasRisen())
                 .isEqualTo(isTold);
     }
@@ -285,7 +312,7 @@ class LockedOrderTest {
 
     private static OrderAwaitingStock awaiting(long version, int position) {
         return new OrderAwaitingStock(
-                ID, version, CUSTOMER, ALMAVIVA, "Almaviva", position, DUE, null);
+                ID, version, CUSTOMER, ALMAVIVA, LocalizedText.of("Almaviva"), position, DUE);
     }
 
     @Test

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.WhenOutOfStock;
@@ -213,7 +214,10 @@ class PossibleOrdersTest {
                 order.lines().stream()
                         .map(it ->
                                 new PricedLine(
-                                        it.productId(), "Almaviva 2020", 30_000, it.quantity()))
+                                        it.productId(),
+                                        LocalizedText.of("Almaviva 2020"),
+                                        30_000,
+                                        it.quantity()))
                         .toList();
         long subtotal = 30_000L * order.units();
         List<OrderOutcome> outcomes = new ArrayList<>();
@@ -238,10 +242,9 @@ class PossibleOrdersTest {
                         version,
                         CUSTOMER,
                         StoredOrder.ALMAVIVA,
-                        "Almaviva 2020",
+                        LocalizedText.of("Almaviva 2020"),
                         3,
-                        DUE,
-                        null));
+                        DUE));
         Stream.of(CancelReason.values()).forEach(reason -> outcomes.add(canceled(version, reason)));
         return outcomes;
     }
@@ -276,7 +279,7 @@ class PossibleOrdersTest {
                         order.status(),
                         order.reason(),
                         order.linesLeft().size(),
-                        order.lines().getFirst().name() != null,
+                        order.lines().getFirst().title() != null,
                         order.total() > 0,
                         order.eventId() != null,
                         order.fulfilment() == null ? null : order.fulfilment().type(),

@@ -6,6 +6,7 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
@@ -73,10 +74,13 @@ class RefundRulesTest {
                 it.then(locked -> locked.refunds().answered(asked, new Refunded()))
                         .event(OrderRefunded.class);
 
-        var almaviva = new PricedLine(StoredOrder.ALMAVIVA, "Almaviva", 30_000, 1);
+        var almaviva =
+                new PricedLine(StoredOrder.ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 1);
         assertThat(event.removed()).containsExactly(almaviva);
         assertThat(event.kept())
-                .containsExactly(almaviva, new PricedLine(StoredOrder.BAROLO, "Barolo", 20_000, 1));
+                .containsExactly(
+                        almaviva,
+                        new PricedLine(StoredOrder.BAROLO, LocalizedText.of("Barolo"), 20_000, 1));
     }
 
     @Test
@@ -86,7 +90,7 @@ class RefundRulesTest {
         var event = answer(new Refunded()).event(OrderRefunded.class);
 
         assertThat(event.removed())
-                .extracting(PricedLine::name)
+                .extracting(line -> line.title().en())
                 .containsExactly("Almaviva", "Barolo");
         assertThat(event.kept()).isEmpty();
     }

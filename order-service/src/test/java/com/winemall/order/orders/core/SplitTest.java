@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import java.util.List;
@@ -14,8 +15,18 @@ class SplitTest {
     private static final ProductId BAROLO = new ProductId(new UUID(0, 2));
     private static final List<LineItem> LINES =
             List.of(
-                    new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 3, null, 1_000, 0, null, 0),
-                    new LineItem(BAROLO, "Barolo", null, 20_000, 1, null, 222, 0, null, 0));
+                    new LineItem(
+                            ALMAVIVA,
+                            LocalizedText.of("Almaviva"),
+                            30_000,
+                            3,
+                            null,
+                            1_000,
+                            0,
+                            null,
+                            0),
+                    new LineItem(
+                            BAROLO, LocalizedText.of("Barolo"), 20_000, 1, null, 222, 0, null, 0));
 
     @Test
     void units_take_their_share_of_the_discount_with_them() {
@@ -23,10 +34,28 @@ class SplitTest {
 
         assertThat(split.removed())
                 .containsExactly(
-                        new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 1, null, 333, 0, null, 0));
+                        new LineItem(
+                                ALMAVIVA,
+                                LocalizedText.of("Almaviva"),
+                                30_000,
+                                1,
+                                null,
+                                333,
+                                0,
+                                null,
+                                0));
         assertThat(split.rest())
                 .containsExactly(
-                        new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 2, null, 667, 0, null, 0),
+                        new LineItem(
+                                ALMAVIVA,
+                                LocalizedText.of("Almaviva"),
+                                30_000,
+                                2,
+                                null,
+                                667,
+                                0,
+                                null,
+                                0),
                         LINES.getLast());
         assertThat(priceOf(split.removed()) + priceOf(split.rest())).isEqualTo(110_000 - 1_222);
     }
@@ -50,7 +79,17 @@ class SplitTest {
         var split = Split.of(LINES, List.of(new OrderLine(BAROLO, 1)), false).orElseThrow();
 
         assertThat(split.rest().getLast())
-                .isEqualTo(new LineItem(BAROLO, "Barolo", null, 20_000, 0, null, 0, 1, null, 0));
+                .isEqualTo(
+                        new LineItem(
+                                BAROLO,
+                                LocalizedText.of("Barolo"),
+                                20_000,
+                                0,
+                                null,
+                                0,
+                                1,
+                                null,
+                                0));
     }
 
     @Test

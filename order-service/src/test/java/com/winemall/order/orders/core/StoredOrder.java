@@ -157,11 +157,11 @@ public final class StoredOrder {
     }
 
     static PricedLine almaviva(int quantity, long price) {
-        return new PricedLine(ALMAVIVA, "Almaviva", price, quantity);
+        return new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), price, quantity);
     }
 
     static PricedLine barolo(int quantity, long price) {
-        return new PricedLine(BAROLO, "Barolo", price, quantity);
+        return new PricedLine(BAROLO, LocalizedText.of("Barolo"), price, quantity);
     }
 
     static StoredOrder anOrderOfAnEvent(WhenOutOfStock whenOutOfStock) {
@@ -373,8 +373,8 @@ public final class StoredOrder {
     static OrderCompleted completed(long version, long discount, long deliveryCost) {
         var lines =
                 List.of(
-                        new PricedLine(ALMAVIVA, "Almaviva", 30_000, 2),
-                        new PricedLine(BAROLO, "Barolo", 20_000, 1));
+                        new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 2),
+                        new PricedLine(BAROLO, LocalizedText.of("Barolo"), 20_000, 1));
         return new OrderCompleted(
                 ID,
                 version,

@@ -7,6 +7,7 @@ import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /// are made.
 class WithdrawalEventsTest {
 
-    private static final PricedLine ONE_BOTTLE = new PricedLine(ALMAVIVA, "Almaviva", 30_000, 1);
+    private static final PricedLine ONE_BOTTLE =
+            new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 1);
 
     private final StoredOrder stored = anOrder().delivered();
     private final long version = stored.order.version();
