@@ -216,8 +216,7 @@ create table restock_subscription (
     customer_id uuid        not null,
     state       text        not null,
     -- The time of the order that was out of stock. It is null if the customer asked for the notice.
-    lost_from   timestamptz,
-    lost_to     timestamptz,
+    ordered_at  timestamptz,
     since       timestamptz not null,
     mails       integer     not null default 0,
     constraint restock_subscription_pk primary key (product_id, customer_id),
@@ -235,7 +234,7 @@ create table watched_release (
     name         text        not null,
     product_id   uuid        not null,
     last_opening timestamptz not null, -- when it opens to all customers
-    openings     json,
+    openings     json        not null,
     constraint watched_release_pk primary key (id)
 );
 
@@ -247,7 +246,7 @@ create table release_reminder (
     since       timestamptz not null,
     grade       text        not null,
     -- The openings of the release at the time of the request.
-    openings    json,
+    openings    json        not null,
     constraint release_reminder_pk primary key (release_id, customer_id),
     constraint release_reminder_of_release
         foreign key (release_id) references watched_release (id) on delete cascade

@@ -237,7 +237,7 @@ class NotificationServiceIT {
                 .contains(
                         locale.equals("ko")
                                 ? "- 바롤로 2019: 주문하신 수량 3개, 구매 가능 수량 1개"
-                                : "- 바롤로 2019: ordered 3, available 1");
+                                : "- 바롤로 2019: Ordered 3, Available 1");
         assertThat(awaitListed(order, "SENT").at("/kind").asString()).isEqualTo("OUT_OF_STOCK");
     }
 

@@ -110,7 +110,7 @@ class TellingCustomersIT {
         List.of(asked, asked, both, cancelled).forEach(this::askForReminder);
         call(DELETE, reminder(), TestTokens.customer(cancelled), null, 204);
         List.of(subscribed, both, lostAnOrder).forEach(this::subscribe);
-        jdbc.sql("update restock_subscription set lost_from = now() where customer_id = ?")
+        jdbc.sql("update restock_subscription set ordered_at = now() where customer_id = ?")
                 .param(lostAnOrder.value())
                 .update();
 

@@ -2,7 +2,6 @@ package com.winemall.notification.content;
 
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
 /// Mails about a member's account, and about their consent to advertising.
 public sealed interface AccountMail extends MailContent {
@@ -12,8 +11,8 @@ public sealed interface AccountMail extends MailContent {
 
     /// Goes to the old address when a member asks to change it.
     ///
-    /// @param hint of the new address; absent in mails of the version before
-    record EmailChange(@Nullable String hint) implements AccountMail {
+    /// @param hint of the new address
+    record EmailChange(String hint) implements AccountMail {
 
         /// Shortens the new address to a hint. The hint is enough to recognise the address, but too
         /// short to smuggle a link into a mail to a stranger.

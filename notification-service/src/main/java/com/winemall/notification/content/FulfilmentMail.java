@@ -11,36 +11,29 @@ import org.jspecify.annotations.Nullable;
 public sealed interface FulfilmentMail extends MailContent.AboutOrder {
 
     /// @param corrected whether an earlier mail had the wrong carrier or number
-    /// @param parcels absent in mails of the version before
-    /// @param lines absent in mails of the version before
     record OrderShipped(
             OrderId orderId,
             String carrier,
-            String trackingNumber,
             boolean corrected,
-            @Nullable List<Parcel> parcels,
-            @Nullable List<Line> lines)
+            List<Parcel> parcels,
+            List<Line> lines)
             implements FulfilmentMail {
-
-        public List<Parcel> allParcels() {
-            return parcels == null ? List.of(new Parcel(trackingNumber, null)) : parcels;
-        }
 
         /// @return null for one parcel
         public @Nullable Integer severalParcels() {
-            return allParcels().size() > 1 ? allParcels().size() : null;
+            return parcels.size() > 1 ? parcels.size() : null;
         }
     }
 
     /// @param byStaff true if staff changed the address, false if the customer did
-    /// @param deliveryAddress absent if it is unknown or could be shown as a link
+    /// @param deliveryAddress absent if the mail must not show it
     record AddressChanged(OrderId orderId, boolean byStaff, @Nullable String deliveryAddress)
             implements FulfilmentMail {}
 
     record ShipmentWithdrawn(OrderId orderId) implements FulfilmentMail {}
 
     /// @param code shown by the customer to collect the order
-    /// @param reminder true in the second mail about it; else absent
+    /// @param reminder whether this is the second mail about it
     /// @param extended whether an earlier mail had an earlier deadline
     record OrderReady(
             OrderId orderId,
@@ -49,13 +42,13 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
             LocalizedText storeAddress,
             LocalizedText storeHours,
             Instant collectBy,
-            @Nullable Boolean reminder,
+            boolean reminder,
             boolean extended)
             implements FulfilmentMail {
 
         @Override
         public MailKind kind() {
-            return reminder == null ? MailKind.ORDER_READY : MailKind.PICKUP_REMINDER;
+            return reminder ? MailKind.PICKUP_REMINDER : MailKind.ORDER_READY;
         }
     }
 

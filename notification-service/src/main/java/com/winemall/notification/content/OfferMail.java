@@ -57,7 +57,6 @@ public sealed interface OfferMail extends MailContent {
             implements OfferMail {}
 
     /// @param quantity 0 if the customer can only wish for bottles
-    /// @param productId absent in mails of the version before
     /// @param message the merchant's words
     record AllocationOffered(
             String name,
@@ -66,7 +65,7 @@ public sealed interface OfferMail extends MailContent {
             Instant until,
             @Nullable LocalizedText wine,
             @Nullable Integer packSize,
-            @Nullable ProductId productId,
+            ProductId productId,
             @Nullable String message)
             implements AboutOffer {
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface OrderMail extends MailContent.AboutOrder {
 
     /// @param paymentDueAt the last moment to pay
-    /// @param queued true if the order had to wait for stock; else absent
+    /// @param queued whether the order had to wait for stock
     /// @param timeToPay the time that was left when the mail was written; absent if the customer
     ///   has just ordered
     record OrderAccepted(
@@ -27,7 +27,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             Amount discount,
             Amount total,
             Instant paymentDueAt,
-            @Nullable Boolean queued,
+            boolean queued,
             @Nullable Duration timeToPay)
             implements OrderMail {
 
@@ -37,14 +37,14 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
         @Override
         public MailKind kind() {
-            return queued == null ? MailKind.ORDER_ACCEPTED : MailKind.RESERVATION_SERVED;
+            return queued ? MailKind.RESERVATION_SERVED : MailKind.ORDER_ACCEPTED;
         }
 
         /// Adds the time that is left to pay if the customer may be away, because the order was
         /// queued or the payment window is long.
         public OrderAccepted writtenAt(Instant now) {
             var left = Duration.between(now, paymentDueAt);
-            return left.isPositive() && (queued != null || QuietHours.isLong(left))
+            return left.isPositive() && (queued || QuietHours.isLong(left))
                     ? new OrderAccepted(
                             orderId,
                             lines,
@@ -73,7 +73,6 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         }
     }
 
-    /// In mails of the version before, shortages have no product id.
     record OutOfStock(OrderId orderId, List<Shortage> shortages) implements OrderMail {
 
         public OutOfStock {
@@ -109,24 +108,20 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// The contract in writing, which the law demands by the time the customer has the wine.
     ///
     /// @param units the bottles of all lines
-    /// @param contract absent in mails of the version before
-    record OrderPaid(
-            OrderId orderId, int units, Amount total, Instant paidAt, @Nullable Contract contract)
+    record OrderPaid(OrderId orderId, int units, Amount total, Instant paidAt, Contract contract)
             implements OrderMail {
 
         public @Nullable Amount deliveryCost() {
-            return contract == null
-                    ? null
-                    : delivery(total, contract.subtotal(), contract.discount());
+            return delivery(total, contract.subtotal(), contract.discount());
         }
 
         public @Nullable OrderId replacedOrder() {
-            return contract == null ? null : contract.replaces();
+            return contract.replaces();
         }
 
         /// @param storeName where the order is collected; absent if it is sent, or staff decide
         /// @param toAddress whether it is sent to the address in the order
-        /// @param deliveryAddress absent in mails of the version before
+        /// @param deliveryAddress absent if there is none, or the mail must not show it
         /// @param termsVersion that the customer was shown
         /// @param replaces the order whose bottles this one replaces at no charge
         public record Contract(
@@ -155,8 +150,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
     /// @param settlement how staff paid it; absent if the payment provider did
     /// @param message what staff wrote for the customer
-    /// @param removed the wines that are refunded; absent in mails of the version before
-    /// @param kept the wines that the order still has; absent in mails of the version before
+    /// @param removed the wines that are refunded
+    /// @param kept the wines that the order still has
     /// @param repriced what is not refunded because the rest has lost its coupon or free delivery
     /// @param deduction what staff have chosen not to refund
     record OrderRefunded(
@@ -164,8 +159,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             Amount amount,
             @Nullable String settlement,
             @Nullable String message,
-            @Nullable List<Line> removed,
-            @Nullable List<Line> kept,
+            List<Line> removed,
+            List<Line> kept,
             @Nullable Amount repriced,
             @Nullable Amount deduction)
             implements OrderMail {}

@@ -100,7 +100,7 @@ class MailAudit {
                            select concat_ws(' ', kind, case kind
                                when 'ORDER_READY' then
                                    floor(extract(epoch from (facts ->> 'collectBy')::timestamptz))::text
-                               when 'ORDER_SHIPPED' then facts ->> 'trackingNumber'
+                               when 'ORDER_SHIPPED' then facts #>> '{parcels,0,trackingNumber}'
                                when 'ORDER_REFUNDED' then
                                    (facts ->> 'amount') || ' '
                                    || row_number() over (partition by kind, facts ->> 'amount')

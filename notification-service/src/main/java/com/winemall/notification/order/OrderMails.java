@@ -79,7 +79,6 @@ final class OrderMails {
                             new FulfilmentMail.OrderShipped(
                                     it.orderId(),
                                     it.carrier(),
-                                    it.trackingNumber(),
                                     it.corrected(),
                                     it.parcels(),
                                     lines(it.lines())));
@@ -104,7 +103,7 @@ final class OrderMails {
                             it.customerId(),
                             new FulfilmentMail.WithdrawalEnded(
                                     it.orderId(), line(it.line()), it.refused(), it.message()));
-            case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, null));
+            case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, false));
             case OrderEvent.OrderCollected it ->
                     new ToCustomer(
                             it.customerId(),
@@ -228,7 +227,7 @@ final class OrderMails {
                 completed.orderId(), new Amount(completed.total()), completed.paymentDueAt());
     }
 
-    private static MailContent ready(OrderEvent.OrderReady order, @Nullable Boolean reminder) {
+    private static MailContent ready(OrderEvent.OrderReady order, boolean reminder) {
         return new FulfilmentMail.OrderReady(
                 order.orderId(),
                 order.code(),
@@ -249,7 +248,7 @@ final class OrderMails {
                 new Amount(completed.discount()),
                 new Amount(completed.total()),
                 completed.paymentDueAt(),
-                completed.servedFromQueue() ? true : null,
+                completed.servedFromQueue(),
                 null);
     }
 

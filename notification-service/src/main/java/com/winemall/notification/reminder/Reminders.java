@@ -38,7 +38,7 @@ public class Reminders {
                    union all
                    select customer_id, since, 'STANDARD', false, null
                    from restock_subscription
-                   where product_id = :product and state = 'SUBSCRIBED' and lost_from is null)
+                   where product_id = :product and state = 'SUBSCRIBED' and ordered_at is null)
                   as wanted
              order by customer_id, requested desc) as interested
             """;
@@ -57,7 +57,7 @@ public class Reminders {
                         """
                         select exists (select from watched_release)
                             or exists (select from restock_subscription
-                                       where state = 'SUBSCRIBED' and lost_from is null)
+                                       where state = 'SUBSCRIBED' and ordered_at is null)
                         """)
                 .query(Boolean.class)
                 .single();

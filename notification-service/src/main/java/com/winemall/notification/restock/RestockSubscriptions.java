@@ -136,7 +136,7 @@ public class RestockSubscriptions {
                         """
                         with subscribed as (
                             insert into restock_subscription (
-                                product_id, customer_id, state, lost_from, mails, since)
+                                product_id, customer_id, state, ordered_at, mails, since)
                             select product_id, customer_id, 'SUBSCRIBED', min(ordered_at),
                                    max(mails), clock_timestamp()
                             from unnest(:products::uuid[], :customers::uuid[],
@@ -148,8 +148,8 @@ public class RestockSubscriptions {
                             group by product_id, customer_id
                             order by product_id, customer_id
                             on conflict (product_id, customer_id) do nothing
-                            returning product_id, customer_id, lost_from, mails)
-                        select product_id, customer_id, lost_from as ordered_at
+                            returning product_id, customer_id, ordered_at, mails)
+                        select product_id, customer_id, ordered_at
                         from subscribed
                         where mails > 0
                         """)
@@ -176,7 +176,7 @@ public class RestockSubscriptions {
                             from restock_subscription
                             where product_id = :product
                               and state = 'SUBSCRIBED'
-                              and coalesce(lost_from <= :at, true)
+                              and coalesce(ordered_at <= :at, true)
                               and (:after::uuid is null or customer_id > :after)
                             order by customer_id
                             limit :max
@@ -275,7 +275,7 @@ public class RestockSubscriptions {
                                       < :max
                                 on conflict (product_id, customer_id) do update
                                 set state = 'SUBSCRIBED',
-                                    lost_from = null,
+                                    ordered_at = null,
                                     mails = 0,
                                     since = excluded.since
                                 """)
@@ -310,7 +310,7 @@ public class RestockSubscriptions {
                                                   from customer c
                                                   where c.id = :customer and c.has_left)
                                 on conflict (product_id, customer_id) do update
-                                set state = 'OPTED_OUT', lost_from = null, since = excluded.since
+                                set state = 'OPTED_OUT', ordered_at = null, since = excluded.since
                                 where restock_subscription.state <> 'OPTED_OUT'
                                 """)
                         .param("product", product.value())

@@ -77,9 +77,9 @@ class DeadLetterDigestIT {
         var mail = SES.mailsTo("ops@example.com").getFirst();
         assertThat(mail.subject()).isEqualTo("[Test Cellar] Dead letters waiting: 6");
         assertThat(mail.text())
-                .contains("- order-service: 3 of order.outcomes (orders), the oldest from Friday, ")
-                .contains("- order-service: 3 of product.replies (orders)")
-                .contains("- coupon-service did not answer\n")
+                .contains("\norder-service: 3 of order.outcomes (orders), the oldest from Friday, ")
+                .contains("\norder-service: 3 of product.replies (orders)")
+                .contains("\ncoupon-service did not answer\n")
                 .doesNotContain("user-service");
         digest.sendIfDue();
         assertThat(digests()).isEqualTo(1);

@@ -48,7 +48,7 @@ public final class SomeMails {
                     new Amount(100_000),
                     new Amount(2_862_000),
                     DUE,
-                    null,
+                    false,
                     null);
 
     public static final CustomerId CUSTOMER =

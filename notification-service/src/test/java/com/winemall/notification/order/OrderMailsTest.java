@@ -96,7 +96,7 @@ class OrderMailsTest {
                                 new Amount(10_000),
                                 new Amount(170_000),
                                 NOW,
-                                null,
+                                false,
                                 null));
     }
 
@@ -175,6 +175,11 @@ class OrderMailsTest {
 
     @Test
     void paid_refunded_and_shipped_orders_are_mails_and_other_events_are_none() {
+        var line = new Line(LocalizedText.of("Margaux"), new Amount(30_000), 3, null);
+        var contract =
+                new OrderMail.OrderPaid.Contract(
+                        List.of(line), new Amount(0), null, null, false, null, null, null);
+
         assertThat(
                         OrderMails.mailOf(
                                 new OrderPaid(
@@ -182,7 +187,8 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
-                                new OrderMail.OrderPaid(order, 3, new Amount(90_000), NOW, null)));
+                                new OrderMail.OrderPaid(
+                                        order, 3, new Amount(90_000), NOW, contract)));
         assertThat(
                         OrderMails.mailOf(
                                 new OrderRefunded(
@@ -196,8 +202,8 @@ class OrderMailsTest {
                                         new Amount(90_000),
                                         null,
                                         null,
-                                        null,
-                                        null,
+                                        List.of(),
+                                        List.of(),
                                         null,
                                         null)));
         assertThat(
@@ -215,7 +221,11 @@ class OrderMailsTest {
                         new OrderMails.ToCustomer(
                                 customer,
                                 new FulfilmentMail.OrderShipped(
-                                        order, "CJ", "12-34", false, null, null)));
+                                        order,
+                                        "CJ",
+                                        false,
+                                        List.of(new Parcel("12-34", null)),
+                                        List.of())));
         assertThat(OrderMails.mailOf(new OrderDelivered(order, 7, customer, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentAuthorized(order, 3, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentTimedOut(order, 3, NOW))).isNull();

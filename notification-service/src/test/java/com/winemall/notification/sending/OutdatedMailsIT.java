@@ -3,6 +3,7 @@ package com.winemall.notification.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
@@ -49,7 +50,14 @@ class OutdatedMailsIT {
     void only_the_call_off_is_sent_of_the_mails_that_wait_about_its_sale() {
         var offer =
                 new OfferMail.AllocationOffered(
-                        "Noon", 3, new Amount(1), SomeMails.DUE, null, null, null, null);
+                        "Noon",
+                        3,
+                        new Amount(1),
+                        SomeMails.DUE,
+                        null,
+                        null,
+                        new ProductId(SomeMails.ORDER.value()),
+                        null);
         database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
         database.write(List.of(calledOff));
 

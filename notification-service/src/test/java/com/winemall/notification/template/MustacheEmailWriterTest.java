@@ -16,6 +16,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.order.Parcel;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.FulfilmentMail;
@@ -97,7 +98,7 @@ class MustacheEmailWriterTest {
         for (var offer :
                 List.of(
                         new OfferMail.AllocationOffered(
-                                "Spring", 2, price, Instant.EPOCH, null, 6, null, null),
+                                "Spring", 2, price, Instant.EPOCH, null, 6, WINE, null),
                         new OfferMail.AllocationReminder(
                                 "Spring", 2, price, Instant.EPOCH, null, 6))) {
             var english = writer.write(claimed(offer, JANE));
@@ -226,7 +227,7 @@ class MustacheEmailWriterTest {
                         new Amount(0),
                         new Amount(5_000),
                         DUE,
-                        null,
+                        false,
                         null);
 
         var email = write(facts, JANE);
@@ -321,14 +322,6 @@ class MustacheEmailWriterTest {
         assertThat(write(served, HANEUL).html()).contains("쿠폰을 사용하실 수 없게 되어");
     }
 
-    @Test
-    void the_kind_decides_about_the_template_of_mails_from_the_version_before() {
-        var served = claimed(MailKind.RESERVATION_SERVED, ACCEPTED, JANE);
-
-        assertThat(ACCEPTED.kind()).isEqualTo(MailKind.ORDER_ACCEPTED);
-        assertThat(writer.write(served).text()).contains("It is your turn:");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})
     void mails_of_an_allocation_name_it_and_an_offer_has_price_and_link(Language language) {
@@ -337,9 +330,9 @@ class MustacheEmailWriterTest {
         var offers =
                 List.of(
                         new OfferMail.AllocationOffered(
-                                "Spring", 3, price, end, null, null, null, null),
+                                "Spring", 3, price, end, null, null, WINE, null),
                         new OfferMail.AllocationOffered(
-                                "Spring", 0, price, end, null, null, null, null),
+                                "Spring", 0, price, end, null, null, WINE, null),
                         new OfferMail.AllocationReminder("Spring", 3, price, end, null, null));
         var refusals =
                 List.of(
@@ -468,12 +461,24 @@ class MustacheEmailWriterTest {
 
     @Test
     void paid_refunded_and_shipped_orders_in_both_languages() {
-        var paid = new OrderMail.OrderPaid(ORDER, 12, new Amount(170_000), DUE, null);
+        var paid =
+                new OrderMail.OrderPaid(
+                        ORDER,
+                        12,
+                        new Amount(170_000),
+                        DUE,
+                        new OrderMail.OrderPaid.Contract(
+                                List.of(), new Amount(0), null, null, false, null, null, null));
         var refunded =
                 new OrderMail.OrderRefunded(
-                        ORDER, new Amount(170_000), null, null, null, null, null, null);
+                        ORDER, new Amount(170_000), null, null, List.of(), List.of(), null, null);
         var shipped =
-                new FulfilmentMail.OrderShipped(ORDER, "CJ <대한통운>", "1234-5678", false, null, null);
+                new FulfilmentMail.OrderShipped(
+                        ORDER,
+                        "CJ <대한통운>",
+                        false,
+                        List.of(new Parcel("1234-5678", null)),
+                        List.of());
 
         assertThat(write(paid, HANEUL).text()).contains("수량: 12병\n결제 금액: 170,000원\n");
         assertThat(write(paid, JANE).text()).contains("Bottles: 12\nAmount paid: ₩170,000\n");
@@ -493,8 +498,8 @@ class MustacheEmailWriterTest {
                         new Amount(170_000),
                         "Bank transfer",
                         "We are sorry about the cork",
-                        null,
-                        null,
+                        List.of(),
+                        List.of(),
                         null,
                         null);
 
@@ -585,7 +590,7 @@ class MustacheEmailWriterTest {
                         ACCEPTED.discount(),
                         total,
                         DUE,
-                        null,
+                        false,
                         null);
         var contract =
                 new OrderMail.OrderPaid.Contract(
@@ -611,7 +616,9 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_corrected_and_a_withdrawn_shipment_say_so() {
-        var corrected = new FulfilmentMail.OrderShipped(ORDER, "CJ", "1234-5679", true, null, null);
+        var corrected =
+                new FulfilmentMail.OrderShipped(
+                        ORDER, "CJ", true, List.of(new Parcel("1234-5679", null)), List.of());
         var withdrawn = new FulfilmentMail.ShipmentWithdrawn(ORDER);
 
         assertThat(write(corrected, JANE).subject())
@@ -631,7 +638,7 @@ class MustacheEmailWriterTest {
         var hours = LocalizedText.of("daily 10:00-20:00", "매일 10시-20시");
         var ready =
                 new FulfilmentMail.OrderReady(
-                        ORDER, "012345", name, address, hours, DUE, null, false);
+                        ORDER, "012345", name, address, hours, DUE, false, false);
         var reminder =
                 new FulfilmentMail.OrderReady(
                         ORDER, "012345", name, address, hours, DUE, true, false);
@@ -840,7 +847,7 @@ class MustacheEmailWriterTest {
                         new Amount(0),
                         new Amount(1),
                         DUE,
-                        null,
+                        false,
                         null);
 
         var email = write(facts, mallory);
@@ -870,7 +877,8 @@ class MustacheEmailWriterTest {
         var lines = List.of(new Line(title, price, 2, null));
         var contents =
                 List.of(
-                        new FulfilmentMail.OrderShipped(ORDER, "CJ", "1", false, null, lines),
+                        new FulfilmentMail.OrderShipped(
+                                ORDER, "CJ", false, List.of(new Parcel("1", null)), lines),
                         new OrderMail.OrderRefunded(
                                 ORDER, price, null, null, lines, List.of(), null, null),
                         new OrderMail.OrderRefunded(
@@ -880,7 +888,7 @@ class MustacheEmailWriterTest {
                         new NoticeMail.Restock(WINE, title, 3),
                         new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
                         new OfferMail.AllocationOffered(
-                                "Spring", 3, price, Instant.EPOCH, title, null, null, null),
+                                "Spring", 3, price, Instant.EPOCH, title, null, WINE, null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
                         new OfferMail.EventCalledOff("Spring", "Corked.", title));
         boolean isKorean = language.equals(Language.KOREAN);
@@ -907,16 +915,6 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_mail_that_was_stored_without_a_korean_title_has_the_name_in_both_languages() {
-        var stored =
-                "{\"productId\":\"%s\",\"title\":{\"en\":\"Barolo 2019\"},\"available\":3}"
-                        .formatted(WINE);
-
-        assertThat(writer.read(MailKind.RESTOCK, stored, null, Language.KOREAN))
-                .contains("Barolo 2019");
-    }
-
-    @Test
     void a_refund_says_why_it_is_less_than_the_wines_cost() {
         var refunded =
                 new OrderMail.OrderRefunded(
@@ -924,8 +922,8 @@ class MustacheEmailWriterTest {
                         new Amount(44_000),
                         null,
                         null,
-                        null,
-                        null,
+                        List.of(),
+                        List.of(),
                         new Amount(3_000),
                         new Amount(5_000));
 
@@ -960,7 +958,7 @@ class MustacheEmailWriterTest {
         var store = LocalizedText.of("Seoul", "서울");
         var extended =
                 new FulfilmentMail.OrderReady(
-                        ORDER, "012345", store, store, store, DUE, null, true);
+                        ORDER, "012345", store, store, store, DUE, false, true);
 
         assertThat(write(extended, JANE).subject()).endsWith("more time to pick up your wine");
         assertThat(write(extended, JANE).text()).contains("012345", "5 March 2026");
