@@ -82,8 +82,8 @@ channels:
     summary: "Places in the queues of sale events, and on the lists of allocations."
     description: "Key: customerId. From order-service to notification-service."
     messages:
-      EventCalledOff:
-        $ref: "#/components/messages/EventCalledOff"
+      SaleCalledOff:
+        $ref: "#/components/messages/SaleCalledOff"
       QueueJoined:
         $ref: "#/components/messages/QueueJoined"
       QueueClosed:
@@ -2200,14 +2200,14 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             outcome: SOLD_OUT
             decidedAt: "2026-01-02T03:04:05.006007Z"
-    EventCalledOff:
-      name: EventCalledOff
+    SaleCalledOff:
+      name: SaleCalledOff
       description: The merchant called off an event in which the customer took part or waited.
       headers:
         type: object
         properties:
           ce_type:
-            const: EventCalledOff
+            const: SaleCalledOff
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:

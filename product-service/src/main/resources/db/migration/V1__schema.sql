@@ -205,7 +205,7 @@ create table stock_hold (
     order_id           uuid        not null,
     product_id         uuid        not null,
     customer_id        uuid,       -- unknown when the release came first
-    event_id           uuid,       -- the sale from whose allotment the units were drawn
+    sale_id           uuid,       -- the sale from whose allotment the units were drawn
     command_id         text        not null,
     quantity           integer     not null,
     state              text        not null,
@@ -239,7 +239,7 @@ create table stock_hold (
 
 create index stock_hold_held on stock_hold (product_id, expires_at) where state = 'HELD';
 create index stock_hold_line on stock_hold (product_id, line_seq) where state = 'WAITING';
-create index stock_hold_of_event on stock_hold (event_id) where event_id is not null;
+create index stock_hold_of_sale on stock_hold (sale_id) where sale_id is not null;
 create index stock_hold_to_send on stock_hold (product_id) where state = 'COMMITTED' and not sent;
 
 -- Every change of on_hand, which is the sum of its movements.
@@ -276,7 +276,7 @@ create index stock_hold_sold on stock_hold (product_id) where state in ('COMMITT
 -- The one allotment that each sale has or had, and its requests that were refused. Rows are never
 -- deleted, so that a repeated command gets its earlier answer.
 create table stock_allotment (
-    event_id    uuid        not null,
+    sale_id    uuid        not null,
     command_id  text        not null, -- what asked for it; for FORGONE, what gave it back
     state       text        not null,
     product_id  uuid,                 -- of OPEN and RETURNED, as price and rest
@@ -289,7 +289,7 @@ create table stock_allotment (
     written_off integer     not null default 0,
     created_at  timestamptz not null,
     updated_at  timestamptz not null,
-    constraint stock_allotment_once_per_command primary key (event_id, command_id),
+    constraint stock_allotment_once_per_command primary key (sale_id, command_id),
     constraint stock_allotment_state_is_known
         check (state in ('OPEN', 'RETURNED', 'REFUSED', 'FORGONE')),
     constraint stock_allotment_quantity_is_positive
@@ -301,19 +301,19 @@ create table stock_allotment (
                   and rest is not null and rest between 0 and quantity)
 );
 
-create unique index stock_allotment_once_per_event on stock_allotment (event_id)
+create unique index stock_allotment_once_per_sale on stock_allotment (sale_id)
     where state <> 'REFUSED';
 create index stock_allotment_open on stock_allotment (product_id) where state = 'OPEN';
 
--- Units that are set aside for a sale event and not in its allotment yet. They count as held. Rows
--- change under the lock of the product's stock row, and are deleted when the event ends.
+-- Units that are set aside for a sale and not in its allotment yet. They count as held. Rows
+-- change under the lock of the product's stock row, and are deleted when the sale ends.
 create table stock_earmark (
-    event_id   uuid    primary key,
+    sale_id   uuid    primary key,
     product_id uuid    not null references stock (product_id),
     command_id text    not null,
-    version    integer not null, -- of the event's plan
-    wanted     integer not null, -- 0 once the event has its allotment
-    units      integer not null, -- more than wanted if more were received for the event
+    version    integer not null, -- of the sale's plan
+    wanted     integer not null, -- 0 once the sale has its allotment
+    units      integer not null, -- more than wanted if more were received for the sale
     behind     bigint  not null, -- queued orders up to this line_seq get missing units first
     constraint stock_earmark_is_not_negative check (wanted >= 0 and units >= 0)
 );

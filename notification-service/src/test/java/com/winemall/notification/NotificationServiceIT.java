@@ -34,9 +34,9 @@ import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
+import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -869,7 +869,7 @@ class NotificationServiceIT {
         var calledOff = new SaleId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", "en"));
         QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE, null));
-        QUEUES.send(new EventCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE, null));
+        QUEUES.send(new SaleCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE, null));
         await().until(() -> SES.mailsTo(address).size() == 2);
 
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE, null));
@@ -905,8 +905,8 @@ class NotificationServiceIT {
         QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now, null));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 11, "Spring", true, now));
         await().until(() -> SES.mailsTo(address).size() >= 5);
-        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
-        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
+        QUEUES.send(new SaleCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
+        QUEUES.send(new SaleCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
 
         await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))

@@ -151,11 +151,11 @@ class AllotmentIT {
         answers.await(new StockEarmarked(planned.commandId(), event, 10)::equals);
         assertThat(stock(wine)).isEqualTo(new Stock(10, 10, 10, 0));
         http.get()
-                .uri("/audit/event-units?limit=1000")
+                .uri("/audit/sale-units?limit=1000")
                 .header("Authorization", "Bearer " + admin)
                 .exchange()
                 .expectBody()
-                .jsonPath("$[?(@.eventId == '%s')].earmarked".formatted(event))
+                .jsonPath("$[?(@.saleId == '%s')].earmarked".formatted(event))
                 .isEqualTo(10);
 
         handler.handle(List.of(allot(event, wine, 8, PRICE, 2)));

@@ -30,9 +30,9 @@ import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
-import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
+import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
@@ -425,7 +425,7 @@ final class Samples {
 
         add(
                 Topics.ORDER_QUEUES,
-                new EventCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
+                new SaleCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
         add(Topics.ORDER_QUEUES, new QueueJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, null));
         add(Topics.ORDER_QUEUES, new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
@@ -642,7 +642,7 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new EventCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
+                new SaleCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",

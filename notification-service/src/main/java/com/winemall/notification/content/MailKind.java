@@ -13,7 +13,7 @@ public enum MailKind {
     ORDER_CANCELED(OrderMail.OrderCanceled.class),
     ORDER_TIMED_OUT(OrderMail.OrderTimedOut.class),
     RESERVATION_SERVED(OrderMail.OrderAccepted.class),
-    EVENT_CALLED_OFF(OfferMail.EventCalledOff.class),
+    EVENT_CALLED_OFF(OfferMail.SaleCalledOff.class),
     QUEUE_JOINED(OfferMail.QueueJoined.class),
     QUEUE_CLOSED(OfferMail.QueueClosed.class),
     ALLOCATION_OFFERED(OfferMail.AllocationOffered.class),

@@ -31,7 +31,7 @@ public sealed interface OfferMail extends MailContent {
 
     /// @param message the merchant's words; absent if a release was closed or deleted before it
     ///   opened
-    record EventCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine)
+    record SaleCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine)
             implements AboutOffer {}
 
     /// @param path of the page that shows the place

@@ -58,7 +58,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         // The winners of a release can pay sooner if no mails are sent meanwhile.
         rush.observe(
                 only(OrderEvent.OrderPlaced.class, events).stream()
-                        .filter(it -> it.eventId() != null)
+                        .filter(it -> it.saleId() != null)
                         .count(),
                 CHECKOUT);
         mails.settle(

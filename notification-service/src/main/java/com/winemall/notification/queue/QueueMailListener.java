@@ -36,17 +36,17 @@ class QueueMailListener extends MailListener<QueueEvent> {
     private Mail mail(QueueEvent event) {
         return new Mail(
                 mails.newId(),
-                event.eventId() + "/queue/" + event.ticket(),
+                event.saleId() + "/queue/" + event.ticket(),
                 null,
                 new Addressee.Customer(event.customerId()),
                 switch (event) {
-                    case QueueEvent.EventCalledOff it ->
-                            new OfferMail.EventCalledOff(it.eventName(), it.message(), it.wine());
+                    case QueueEvent.SaleCalledOff it ->
+                            new OfferMail.SaleCalledOff(it.eventName(), it.message(), it.wine());
                     case QueueEvent.QueueJoined it ->
                             new OfferMail.QueueJoined(
                                     it.eventName(),
                                     it.position(),
-                                    "/events/" + it.eventId(),
+                                    "/events/" + it.saleId(),
                                     false,
                                     it.wine());
                     case QueueEvent.QueueClosed it ->

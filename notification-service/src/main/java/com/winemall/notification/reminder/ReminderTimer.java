@@ -93,7 +93,7 @@ public class ReminderTimer {
                 mails.write(due.stream().map(it -> plan.mail(mails.newId(), it, wine)).toList());
         if (!written.isEmpty()) {
             log.atInfo()
-                    .addKeyValue("eventId", plan.release().id())
+                    .addKeyValue("saleId", plan.release().id())
                     .addKeyValue("customers", written.size())
                     .log("reminders of a release written");
         }
@@ -110,7 +110,7 @@ public class ReminderTimer {
         var lastOpening = release.map(SaleLookup::lastOpening).orElse(watched.lastOpening());
         var calledOff =
                 clock.instant().isBefore(lastOpening)
-                        ? new OfferMail.EventCalledOff(
+                        ? new OfferMail.SaleCalledOff(
                                 watched.name(),
                                 release.map(SaleLookup::calledOff).orElse(null),
                                 lookups.wine(watched.productId())

@@ -811,7 +811,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_release_that_is_called_off_has_the_merchants_words() {
-        var facts = new OfferMail.EventCalledOff("Noon", "The <pallet> fell.", null);
+        var facts = new OfferMail.SaleCalledOff("Noon", "The <pallet> fell.", null);
 
         var english = writer.write(claimed(facts, JANE));
 
@@ -890,7 +890,7 @@ class MustacheEmailWriterTest {
                         new OfferMail.AllocationOffered(
                                 "Spring", 3, price, Instant.EPOCH, title, null, WINE, null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
-                        new OfferMail.EventCalledOff("Spring", "Corked.", title));
+                        new OfferMail.SaleCalledOff("Spring", "Corked.", title));
         boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
@@ -1003,7 +1003,7 @@ class MustacheEmailWriterTest {
 
         var email =
                 writer.write(
-                        claimed(new OfferMail.EventCalledOff("Red &\nWhite", message, null), JANE));
+                        claimed(new OfferMail.SaleCalledOff("Red &\nWhite", message, null), JANE));
 
         assertThat(email.subject()).endsWith("called off: Red & White");
         assertThat(email.text()).contains(".\n\n" + message + "\n\nAny place");

@@ -34,16 +34,16 @@ final class SaleAudit {
     Check check() {
         try {
             var before = sales();
-            var units = read(ShopService.PRODUCTS, "event-units", Units.class, Units::eventId);
+            var units = read(ShopService.PRODUCTS, "sale-units", Units.class, Units::saleId);
             var after = sales();
             var problems =
                     before.values().stream()
-                            .filter(sale -> sale.equals(after.get(sale.eventId())))
-                            .filter(sale -> !agree(sale, units.get(sale.eventId())))
+                            .filter(sale -> sale.equals(after.get(sale.saleId())))
+                            .filter(sale -> !agree(sale, units.get(sale.saleId())))
                             .map(sale ->
                                     new Violation(
-                                            sale.eventId(),
-                                            describe(sale, units.get(sale.eventId()))))
+                                            sale.saleId(),
+                                            describe(sale, units.get(sale.saleId()))))
                             .sorted(Comparator.comparing(Violation::subject, Selection.AS_POSTGRES))
                             .toList();
             return Check.of(RULE, problems);
@@ -73,11 +73,11 @@ final class SaleAudit {
                         : "%d allotted and %d earmarked units of wine %s"
                                 .formatted(units.allotted(), units.earmarked(), units.productId());
         return "%s is %s with %d units of wine %s, and the stock keeps %s for it"
-                .formatted(sale.eventId(), sale.status(), sale.quantity(), sale.productId(), kept);
+                .formatted(sale.saleId(), sale.status(), sale.quantity(), sale.productId(), kept);
     }
 
     private Map<UUID, Sale> sales() {
-        return read(ShopService.ORDERS, "sale-events", Sale.class, Sale::eventId);
+        return read(ShopService.ORDERS, "sales", Sale.class, Sale::saleId);
     }
 
     private <T> Map<UUID, T> read(
@@ -99,12 +99,12 @@ final class SaleAudit {
     /// @param available the earmarked units that product-service has reported to the sale
     /// @param requests how often the sale has asked for units
     record Sale(
-            UUID eventId,
+            UUID saleId,
             UUID productId,
             String status,
             int quantity,
             @Nullable Integer available,
             int requests) {}
 
-    record Units(UUID eventId, UUID productId, int allotted, int earmarked) {}
+    record Units(UUID saleId, UUID productId, int allotted, int earmarked) {}
 }

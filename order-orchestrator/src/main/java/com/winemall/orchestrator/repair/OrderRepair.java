@@ -117,7 +117,7 @@ class OrderRepair implements Repair {
         private RestoreStock.Outcome previewStock(KnownOrder order, Set<OrderId> displaced) {
             var stock = participants.restoreStock(order, List.of(), true);
             for (var wine : stock.missing().stream().map(OrderLine::productId).toList()) {
-                for (var buyer : participants.buyers(wine, order.placed().eventId())) {
+                for (var buyer : participants.buyers(wine, order.placed().saleId())) {
                     if (stock.missing().stream().anyMatch(it -> it.productId().equals(wine))
                             && canGiveWay(participants.find(buyer).order(), order)) {
                         displaced.add(buyer);
@@ -288,7 +288,7 @@ class OrderRepair implements Repair {
                 lines,
                 order.couponCode(),
                 order.whenOutOfStock(),
-                order.eventId(),
+                order.saleId(),
                 order.paymentWindow(),
                 order.reservationWindow(),
                 order.waitUntil(),

@@ -86,7 +86,7 @@ public final class PlaceOrderSaga {
                 order.customerId(),
                 order.lines(),
                 order.whenOutOfStock(),
-                order.eventId(),
+                order.saleId(),
                 // The start of a window is not known yet, so quiet hours may extend it.
                 times.holdFor(QuietHours.longest(order.paymentWindow())),
                 times.holdFor(QuietHours.longest(order.reservationWindow())),

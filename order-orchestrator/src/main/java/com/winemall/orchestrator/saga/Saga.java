@@ -83,7 +83,7 @@ public record Saga(
     /// queue of a sale. The wait in a sale's queue ends before the order is placed.
     public boolean isServedFromQueue() {
         return (reservation != null && reservation.fromQueue())
-                || (order.eventId() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE);
+                || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE);
     }
 
     public Duration paymentWindow() {

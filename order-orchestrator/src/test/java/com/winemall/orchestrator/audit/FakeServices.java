@@ -53,8 +53,8 @@ final class FakeServices implements AutoCloseable {
         }
         list("/orders/audit/orders");
         list("/products/audit/live-holds");
-        list("/orders/audit/sale-events");
-        list("/products/audit/event-units");
+        list("/orders/audit/sales");
+        list("/products/audit/sale-units");
         list("/coupons/audit/live-redemptions");
         list("/notifications/audit/told-customers");
         CopyRule.ALL.stream()
@@ -131,11 +131,11 @@ final class FakeServices implements AutoCloseable {
     }
 
     void knows(SaleAudit.Sale event) {
-        lists.get("/orders/audit/sale-events").put(event.eventId().toString(), event);
+        lists.get("/orders/audit/sales").put(event.saleId().toString(), event);
     }
 
     void knows(SaleAudit.Units units) {
-        lists.get("/products/audit/event-units").put(units.eventId().toString(), units);
+        lists.get("/products/audit/sale-units").put(units.saleId().toString(), units);
     }
 
     /// The services name these ids, and no others, when they are asked what has changed.

@@ -126,7 +126,7 @@ class ShopAuditIT {
                         event("CLOSED", null, 0, 1));
         var closing = event("OPEN", null, 0, 0);
         services.beforeAnswer(path -> {
-            if (path.contains("/event-units")) {
+            if (path.contains("/sale-units")) {
                 services.knows(new SaleAudit.Sale(closing, closing, "CLOSED", 10, null, 1));
             }
         });

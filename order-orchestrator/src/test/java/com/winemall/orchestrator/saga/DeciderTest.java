@@ -113,7 +113,7 @@ class DeciderTest {
         assertThat(decision.messages())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        ReserveStock.class, it -> assertThat(it.eventId()).isEqualTo(event));
+                        ReserveStock.class, it -> assertThat(it.saleId()).isEqualTo(event));
     }
 
     @Test

@@ -51,18 +51,18 @@ public class GrantWishHandler {
     }
 
     /// @param orderId of the order to place
-    public Outcome handle(SaleId eventId, UUID wishId, int quantity, OrderId orderId) {
+    public Outcome handle(SaleId saleId, UUID wishId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
-        return changes.change(eventId, locked -> grant(locked.current(), wishId, quantity, orderId))
+        return changes.change(saleId, locked -> grant(locked.current(), wishId, quantity, orderId))
                 .orElseGet(Outcome.NotFound::new);
     }
 
     private Outcome grant(Sale release, UUID wishId, int quantity, OrderId orderId) {
-        var eventId = release.id();
+        var saleId = release.id();
         if (release.cancellation() != null) {
             return new Outcome.SaleCancelled();
         }
-        var wish = wishes.lock(eventId, wishId).orElse(null);
+        var wish = wishes.lock(saleId, wishId).orElse(null);
         if (wish == null) {
             return new Outcome.NotFound();
         }
@@ -83,7 +83,7 @@ public class GrantWishHandler {
         var granted = wish.granted(quantity, orderId);
         wishes.storeDecided(List.of(granted));
         log.atInfo()
-                .addKeyValue("eventId", eventId)
+                .addKeyValue("saleId", saleId)
                 .addKeyValue("orderId", orderId)
                 .addKeyValue("quantity", quantity)
                 .log("wish granted");

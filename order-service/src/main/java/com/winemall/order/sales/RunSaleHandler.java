@@ -194,7 +194,7 @@ public class RunSaleHandler {
                                         "Only an open release can be paused and resumed"));
                     }
                     command.accept(id.value());
-                    log.atInfo().addKeyValue("eventId", id).log(fact);
+                    log.atInfo().addKeyValue("saleId", id).log(fact);
                     return new Outcome.Done(release);
                 });
     }
@@ -212,7 +212,7 @@ public class RunSaleHandler {
                                     : new Outcome.Done(locked.current());
                         });
         if (outcome.orElse(null) instanceof Outcome.Done) {
-            log.atInfo().addKeyValue("eventId", id).log(fact);
+            log.atInfo().addKeyValue("saleId", id).log(fact);
         }
         return outcome;
     }

@@ -94,7 +94,7 @@ public class SaleChanges implements DueRows {
     public Sale schedule(SaleKind kind, SalePlan plan, Leftover leftover) {
         var planned = Sale.planned(new SaleId(ids.next()), kind, plan, leftover, clock.instant());
         log.atInfo()
-                .addKeyValue("eventId", planned.id())
+                .addKeyValue("saleId", planned.id())
                 .addKeyValue("kind", kind)
                 .addKeyValue("productId", plan.productId())
                 .addKeyValue("quantity", plan.quantity())
@@ -136,15 +136,15 @@ public class SaleChanges implements DueRows {
     public void apply(List<AllotmentReply> replies) {
         // All sales are locked first, in the order of their ids, to avoid deadlocks. Each is then
         // read again for its reply, because an earlier reply may have changed it.
-        sales.lock(replies.stream().map(AllotmentReply::eventId).collect(Collectors.toSet()));
+        sales.lock(replies.stream().map(AllotmentReply::saleId).collect(Collectors.toSet()));
         replies.forEach(this::apply);
     }
 
     private void apply(AllotmentReply reply) {
-        var sale = lock(reply.eventId());
+        var sale = lock(reply.saleId());
         boolean isApplied = decide(sale, locked -> locked.allotment().apply(reply));
         log.atInfo()
-                .addKeyValue("eventId", sale.id())
+                .addKeyValue("saleId", sale.id())
                 .addKeyValue("reply", reply)
                 .log(isApplied ? "allotment reply applied" : "stale allotment reply ignored");
         var transferTo = sale.leftover().releaseId();
@@ -167,7 +167,7 @@ public class SaleChanges implements DueRows {
                 && decide(release, it -> it.planning().replan(release.plan().withQuantity(units)))
                         .isPresent()) {
             log.atWarn()
-                    .addKeyValue("eventId", release.id())
+                    .addKeyValue("saleId", release.id())
                     .addKeyValue("status", release.status())
                     .addKeyValue("units", units)
                     .log("release did not take the rest of an allocation");
@@ -238,7 +238,7 @@ public class SaleChanges implements DueRows {
         }
         if (after.status() != before.status()) {
             log.atInfo()
-                    .addKeyValue("eventId", after.id())
+                    .addKeyValue("saleId", after.id())
                     .addKeyValue("from", before.status())
                     .addKeyValue("to", after.status())
                     .log("sale status changed");
@@ -286,7 +286,7 @@ public class SaleChanges implements DueRows {
         var id =
                 "%s/%s/%d/%s"
                         .formatted(
-                                notice.eventId(),
+                                notice.saleId(),
                                 notice.customerId(),
                                 notice.ticket(),
                                 Topic.nameOf(notice.getClass()));

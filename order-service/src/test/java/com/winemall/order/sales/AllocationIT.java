@@ -129,7 +129,7 @@ class AllocationIT {
         assertThat(tooMany.text("/errors/0/message")).isEqualTo("must be at most 1");
         rest.expect(201);
         assertThat(take(park, 1, "stranger").code()).isEqualTo("INELIGIBLE");
-        assertThat(placed(kim).eventId()).isEqualTo(id);
+        assertThat(placed(kim).saleId()).isEqualTo(id);
         assertThat(own(kim).path("taken").asInt()).isEqualTo(3);
         assertThat(own(kim).path("orders").findValuesAsString("paid"))
                 .containsExactly("true", "false");
@@ -251,8 +251,8 @@ class AllocationIT {
                         notices.await(
                                 2,
                                 it ->
-                                        it instanceof QueueEvent.EventCalledOff
-                                                && it.eventId().equals(id)))
+                                        it instanceof QueueEvent.SaleCalledOff
+                                                && it.saleId().equals(id)))
                 .extracting(QueueEvent::customerId)
                 .containsExactlyInAnyOrder(kim.id(), lee.id());
         assertThat(take(lee, 2, "late").code()).isEqualTo("EVENT_CLOSED");
@@ -339,7 +339,7 @@ class AllocationIT {
 
         list(kim, 1, lee, 4);
 
-        assertThat(notices.await(5, it -> it.eventId().equals(id)))
+        assertThat(notices.await(5, it -> it.saleId().equals(id)))
                 .extracting(
                         QueueEvent::customerId,
                         it ->

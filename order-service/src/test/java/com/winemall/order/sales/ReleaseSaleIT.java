@@ -24,9 +24,9 @@ import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
-import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
+import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.upkeep.Pools;
@@ -136,7 +136,7 @@ class ReleaseSaleIT {
                 .extracting(OrderPlaced::orderId)
                 .containsExactlyInAnyOrderElementsOf(
                         admitted.stream().map(Answer::orderId).toList());
-        results.await(800, it -> it.eventId().equals(event));
+        results.await(800, it -> it.saleId().equals(event));
         assertThat(merchant.view(event).text("status")).isEqualTo("SOLD_OUT");
         assertThat(merchant.view(event).number("remaining")).isZero();
         var statistics = visitor.get("/api/events/" + event + "/statistics");
@@ -163,7 +163,7 @@ class ReleaseSaleIT {
         entry.expect(201);
         assertThat(entry.text("outcome")).isEqualTo("ADMITTED");
         assertThat(entry.number("number")).isEqualTo(1);
-        var placed = saga.await(OrderPlaced.class, it -> event.equals(it.eventId()));
+        var placed = saga.await(OrderPlaced.class, it -> event.equals(it.saleId()));
         assertThat(placed.orderId()).isEqualTo(entry.orderId());
         assertThat(placed.customerId()).isEqualTo(guest.id());
         assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2));
@@ -176,7 +176,7 @@ class ReleaseSaleIT {
         assertThat(mine.orderId()).isEqualTo(entry.orderId());
         assertThat(mine.number("number")).isEqualTo(1);
         assertThat(mine.text("receipt")).isNotEmpty();
-        var result = results.await(it -> it.eventId().equals(event));
+        var result = results.await(it -> it.saleId().equals(event));
         assertThat(result)
                 .isEqualTo(
                         new EntryDecided(
@@ -259,7 +259,7 @@ class ReleaseSaleIT {
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 
         var placed = saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id()));
-        assertThat(placed.eventId()).isEqualTo(event);
+        assertThat(placed.saleId()).isEqualTo(event);
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.RESERVE);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
         page.awaitFrame("queue", event, "ADMITTED");
@@ -633,7 +633,7 @@ class ReleaseSaleIT {
         assertThat(warehouse.earmarks(event))
                 .extracting(EarmarkStock::version, EarmarkStock::quantity)
                 .containsExactly(tuple(1, 10), tuple(2, 12));
-        assertThat(admin.get("/audit/sale-events?ids=" + event).body().toString())
+        assertThat(admin.get("/audit/sales?ids=" + event).body().toString())
                 .contains(event.toString());
         assertThat(admin.get("/audit/changes?since=2999-01-01T00:00:00Z").body().toString())
                 .as("a sale that is not over always counts as changed")
@@ -764,11 +764,11 @@ class ReleaseSaleIT {
         queues.await(
                 5,
                 it ->
-                        it instanceof EventCalledOff off
-                                && off.eventId().equals(event)
+                        it instanceof SaleCalledOff off
+                                && off.saleId().equals(event)
                                 && off.message().equals("Corked."));
         assertThat(queues.messages())
-                .noneMatch(it -> it instanceof QueueClosed && it.eventId().equals(event));
+                .noneMatch(it -> it instanceof QueueClosed && it.saleId().equals(event));
         merchant.awaitStored(event, "CLOSED");
         var wish = wishes(event).text("/content/0/id");
         assertThat(grant(event, wish, 1).code()).isEqualTo("WRONG_STATUS");
@@ -905,7 +905,7 @@ class ReleaseSaleIT {
 
         var first = wished(guests.get(0));
         var second = wished(guests.get(1));
-        assertThat(first.eventId()).isEqualTo(event);
+        assertThat(first.saleId()).isEqualTo(event);
         assertThat(first.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofHours(24));
         accept(first.orderId());
@@ -1451,7 +1451,7 @@ class ReleaseSaleIT {
                 OrderPlaced.class,
                 it ->
                         it.customerId().equals(guest.id())
-                                && it.eventId() == null
+                                && it.saleId() == null
                                 && !it.orderId().equals(refused));
     }
 
@@ -1494,7 +1494,7 @@ class ReleaseSaleIT {
 
     /// The messages without duplicates: the event may have been published more than once.
     private List<OrderPlaced> placedOf(SaleId event) {
-        return saga.received(OrderPlaced.class, it -> event.equals(it.eventId())).stream()
+        return saga.received(OrderPlaced.class, it -> event.equals(it.saleId())).stream()
                 .distinct()
                 .toList();
     }

@@ -101,7 +101,7 @@ final class Warehouse implements AutoCloseable {
         return heard.stream()
                 .filter(type::isInstance)
                 .map(type::cast)
-                .filter(command -> command.eventId().equals(event));
+                .filter(command -> command.saleId().equals(event));
     }
 
     private void run() {
@@ -121,20 +121,18 @@ final class Warehouse implements AutoCloseable {
         switch (command) {
             case EarmarkStock it -> {
                 int units = Math.min(it.quantity(), stock.getOrDefault(it.productId(), 0));
-                REPLIES.send(new StockEarmarked(it.commandId(), it.eventId(), units));
+                REPLIES.send(new StockEarmarked(it.commandId(), it.saleId(), units));
             }
             case AllotStock it -> REPLIES.send(allot(it));
             case ReduceAllotment it ->
                     REPLIES.send(
                             new AllotmentReduced(
-                                    it.commandId(),
-                                    it.eventId(),
-                                    it.givenBack() + it.writtenOff()));
+                                    it.commandId(), it.saleId(), it.givenBack() + it.writtenOff()));
             case ReturnAllotment it ->
                     REPLIES.send(
                             new AllotmentReturned(
                                     it.commandId(),
-                                    it.eventId(),
+                                    it.saleId(),
                                     rest,
                                     it.heir() == null ? null : unitsOfTarget));
             default -> {}
@@ -145,11 +143,11 @@ final class Warehouse implements AutoCloseable {
         int available = stock.getOrDefault(command.productId(), 0);
         if (available < command.quantity()) {
             return new AllotmentRejected(
-                    command.commandId(), command.eventId(), command.quantity(), available);
+                    command.commandId(), command.saleId(), command.quantity(), available);
         }
         long price = command.price() == null ? LIST_PRICE : command.price();
         return new StockAllotted(
-                command.commandId(), command.eventId(), command.quantity(), price, null);
+                command.commandId(), command.saleId(), command.quantity(), price, null);
     }
 
     @Override

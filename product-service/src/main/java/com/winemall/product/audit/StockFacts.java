@@ -18,17 +18,17 @@ class StockFacts {
     AuditChanges changes() {
         return new AuditChanges(
                 """
-                select unnest(array[order_id, product_id, event_id])
+                select unnest(array[order_id, product_id, sale_id])
                 from stock_hold
                 where updated_at >= :since
                 union all
                 select product_id from stock_movement where at >= :since
                 union all
-                select unnest(array[event_id, product_id])
+                select unnest(array[sale_id, product_id])
                 from stock_allotment
                 where state = 'OPEN' or updated_at >= :since
                 union all
-                select unnest(array[event_id, product_id]) from stock_earmark
+                select unnest(array[sale_id, product_id]) from stock_earmark
                 """);
     }
 
@@ -58,17 +58,17 @@ class StockFacts {
     @Bean
     AuditFacts eventUnits() {
         return new AuditFacts(
-                "event-units",
+                "sale-units",
                 """
-                select event_id, coalesce(a.product_id, e.product_id) as product_id,
+                select sale_id, coalesce(a.product_id, e.product_id) as product_id,
                        coalesce(a.quantity, 0) as allotted, coalesce(e.units, 0) as earmarked
-                from (select event_id, product_id, quantity
+                from (select sale_id, product_id, quantity
                       from stock_allotment
                       where state = 'OPEN') a
-                full join stock_earmark e using (event_id)
-                where event_id > :after
-                  and (:all or event_id = any(:ids::uuid[]))
-                order by event_id
+                full join stock_earmark e using (sale_id)
+                where sale_id > :after
+                  and (:all or sale_id = any(:ids::uuid[]))
+                order by sale_id
                 limit :limit
                 """);
     }
@@ -80,7 +80,7 @@ class StockFacts {
         return new AuditFacts(
                 "allotments",
                 """
-                select a.event_id, a.product_id, a.state = 'OPEN' as open, a.quantity,
+                select a.sale_id, a.product_id, a.state = 'OPEN' as open, a.quantity,
                        case a.state when 'OPEN' then a.rest + drawn.overdue else 0 end as free,
                        drawn.held, drawn.sold,
                        case a.state when 'OPEN' then 0 else a.rest end as returned,
@@ -96,10 +96,10 @@ class StockFacts {
                            coalesce(sum(quantity) filter (where state = 'COMMITTED'), 0) as sold,
                            max(updated_at) as since
                     from stock_hold
-                    where event_id = a.event_id) drawn
-                where a.event_id > :after and a.state in ('OPEN', 'RETURNED')
-                  and (:all or a.event_id = any(:ids::uuid[]))
-                order by a.event_id
+                    where sale_id = a.sale_id) drawn
+                where a.sale_id > :after and a.state in ('OPEN', 'RETURNED')
+                  and (:all or a.sale_id = any(:ids::uuid[]))
+                order by a.sale_id
                 limit :limit
                 """);
     }

@@ -55,7 +55,7 @@ class StockInvariants {
         return new Invariant(
                 AuditRule.ALLOTMENT_ADDS_UP,
                 """
-                select a.event_id, a.event_id || ' (' || a.state || '): allotted ' || a.quantity
+                select a.sale_id, a.sale_id || ' (' || a.state || '): allotted ' || a.quantity
                        || ', left or returned ' || a.rest || ', with orders '
                        || with_orders
                 from stock_allotment a
@@ -64,10 +64,10 @@ class StockInvariants {
                                                    else quantity - given_back end), 0)
                                as with_orders
                     from stock_hold
-                    where event_id = a.event_id and product_id = a.product_id
+                    where sale_id = a.sale_id and product_id = a.product_id
                       and state in ('HELD', 'COMMITTED', 'RETURNED')) as h
                 where a.state in ('OPEN', 'RETURNED')
-                  and (:all or a.event_id = any(:ids::uuid[]))
+                  and (:all or a.sale_id = any(:ids::uuid[]))
                   and (a.rest + with_orders > a.quantity
                        or a.state = 'OPEN' and a.rest + with_orders < a.quantity)
                 """);
@@ -78,16 +78,16 @@ class StockInvariants {
         return new Invariant(
                 AuditRule.WRITE_OFF_IS_IN_LEDGER,
                 """
-                select a.event_id,
-                       a.event_id || ': written off ' || a.written_off || ', ledger ' || ledger.units
+                select a.sale_id,
+                       a.sale_id || ': written off ' || a.written_off || ', ledger ' || ledger.units
                 from stock_allotment a
                 cross join lateral (
                     select coalesce(-sum(m.quantity), 0) as units
                     from stock_movement m
                     where m.product_id = a.product_id and m.kind = 'CORRECTED'
-                      and starts_with(m.reference, a.event_id || '/')) ledger
+                      and starts_with(m.reference, a.sale_id || '/')) ledger
                 where a.written_off > 0 and a.written_off <> ledger.units
-                  and (:all or a.event_id = any(:ids::uuid[]))
+                  and (:all or a.sale_id = any(:ids::uuid[]))
                 """);
     }
 
@@ -96,14 +96,14 @@ class StockInvariants {
         return new Invariant(
                 AuditRule.ORDER_DRAWS_FROM_ALLOTMENT,
                 """
-                select h.order_id, h.order_id || ' of event ' || h.event_id || ': ' || h.state
+                select h.order_id, h.order_id || ' of event ' || h.sale_id || ': ' || h.state
                 from stock_hold h
-                where h.event_id is not null
-                  and (:all or h.event_id = any(:ids::uuid[]) or h.order_id = any(:ids::uuid[]))
+                where h.sale_id is not null
+                  and (:all or h.sale_id = any(:ids::uuid[]) or h.order_id = any(:ids::uuid[]))
                   and h.state in ('HELD', 'COMMITTED')
                   and not exists (select 1
                                   from stock_allotment a
-                                  where a.event_id = h.event_id
+                                  where a.sale_id = h.sale_id
                                     and a.product_id = h.product_id
                                     and a.state in ('OPEN', 'RETURNED'))
                 """);
@@ -114,15 +114,15 @@ class StockInvariants {
         return new Invariant(
                 AuditRule.EARMARK_COMES_FIRST,
                 """
-                select e.event_id,
-                       e.event_id || ' has ' || e.units || ' of ' || e.wanted || ', free '
+                select e.sale_id,
+                       e.sale_id || ' has ' || e.units || ' of ' || e.wanted || ', free '
                        || s.on_hand - s.held
                 from stock_earmark e
                 join stock s on s.product_id = e.product_id
                 where e.units < e.wanted and s.waiting = 0 and s.on_hand > s.held
                    or exists (select 1
                               from stock_allotment a
-                              where a.event_id = e.event_id and a.state in ('RETURNED', 'FORGONE'))
+                              where a.sale_id = e.sale_id and a.state in ('RETURNED', 'FORGONE'))
                 """);
     }
 

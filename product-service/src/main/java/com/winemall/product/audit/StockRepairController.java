@@ -52,7 +52,7 @@ class StockRepairController implements StockRepairApi {
                         """
                         select order_id from stock_hold
                         where product_id = :id and state in ('HELD', 'COMMITTED')
-                          and event_id is not distinct from :event::uuid
+                          and sale_id is not distinct from :event::uuid
                         order by created_at desc, order_id desc
                         limit :max
                         """)

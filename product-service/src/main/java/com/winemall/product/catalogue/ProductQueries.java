@@ -56,7 +56,7 @@ public class ProductQueries {
                 where h.product_id = p.id and h.state = 'HELD' and h.expires_at <= :now
                   and not exists (select 1
                                   from stock_allotment a
-                                  where a.event_id = h.event_id and a.state = 'OPEN')) overdue
+                                  where a.sale_id = h.sale_id and a.state = 'OPEN')) overdue
             cross join lateral (
                 select min(sold.price) as lowest
                 from (select max(f.ended_at) as at

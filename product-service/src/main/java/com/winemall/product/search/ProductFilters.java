@@ -37,7 +37,7 @@ class ProductFilters {
                                   and h.expires_at <= :now
                                   and not exists (select 1
                                                   from stock_allotment a
-                                                  where a.event_id = h.event_id
+                                                  where a.sale_id = h.sale_id
                                                     and a.state = 'OPEN'))
             end
             """;

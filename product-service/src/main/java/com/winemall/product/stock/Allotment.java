@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// request may be followed by another.
 ///
 /// @param commandId the `AllotStock` it answers, or the `ReturnAllotment` if that came first
-public record Allotment(SaleId eventId, CommandId commandId, State state) {
+public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
     Allotment to(State next) {
-        return new Allotment(eventId, commandId, next);
+        return new Allotment(saleId, commandId, next);
     }
 
     /// Builds the reply to a command. The command that made this allotment always gets the same
@@ -47,12 +47,12 @@ public record Allotment(SaleId eventId, CommandId commandId, State state) {
     private static StockAllotted allotted(
             AllotStock asked, Units units, @Nullable LocalizedText wine) {
         return new StockAllotted(
-                asked.commandId(), asked.eventId(), units.granted(), units.price(), wine);
+                asked.commandId(), asked.saleId(), units.granted(), units.price(), wine);
     }
 
     private static AllotmentRejected rejected(AllotStock asked, int available) {
         return new AllotmentRejected(
-                asked.commandId(), asked.eventId(), asked.quantity(), available);
+                asked.commandId(), asked.saleId(), asked.quantity(), available);
     }
 
     /// @param quantity all units, including those that orders have taken

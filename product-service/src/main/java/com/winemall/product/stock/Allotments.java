@@ -30,8 +30,8 @@ final class Allotments {
 
     /// Returns the allotment that this command made, or else the one that the sale has.
     @Nullable Allotment answering(AllotStock command) {
-        var made = byCommand.get(new Key(command.eventId(), command.commandId()));
-        return made == null ? byEvent.get(command.eventId()) : made;
+        var made = byCommand.get(new Key(command.saleId(), command.commandId()));
+        return made == null ? byEvent.get(command.saleId()) : made;
     }
 
     /// A sale without a price of its own gets the list price.
@@ -44,8 +44,8 @@ final class Allotments {
 
     /// Raises an open allotment to the command's quantity. Its price does not change.
     AllotmentReply grow(AllotStock command, Stock stock) {
-        var allotment = Objects.requireNonNull(byEvent.get(command.eventId()));
-        var open = Objects.requireNonNull(open(command.eventId()));
+        var allotment = Objects.requireNonNull(byEvent.get(command.saleId()));
+        var open = Objects.requireNonNull(open(command.saleId()));
         int more = command.quantity() - open.units().granted();
         var grown = allotment.to(new State.Open(open.units().plus(more), open.rest() + more));
         put(grown);
@@ -53,9 +53,9 @@ final class Allotments {
     }
 
     /// Takes units that no order has out of an open allotment.
-    void shrink(SaleId eventId, int givenBack, int writtenOff) {
-        var allotment = Objects.requireNonNull(byEvent.get(eventId));
-        var open = Objects.requireNonNull(open(eventId));
+    void shrink(SaleId saleId, int givenBack, int writtenOff) {
+        var allotment = Objects.requireNonNull(byEvent.get(saleId));
+        var open = Objects.requireNonNull(open(saleId));
         put(
                 allotment.to(
                         new State.Open(
@@ -64,8 +64,8 @@ final class Allotments {
     }
 
     /// Whether the sale has opened or ended.
-    boolean has(SaleId eventId) {
-        return byEvent.containsKey(eventId);
+    boolean has(SaleId saleId) {
+        return byEvent.containsKey(saleId);
     }
 
     AllotmentReply refuse(AllotStock command, int available) {
@@ -73,20 +73,20 @@ final class Allotments {
     }
 
     private Allotment put(AllotStock command, State state) {
-        var allotment = new Allotment(command.eventId(), command.commandId(), state);
+        var allotment = new Allotment(command.saleId(), command.commandId(), state);
         put(allotment);
         return allotment;
     }
 
     /// Ends the sale's allotment. What its orders give back later goes to the stock.
     AllotmentReturned close(ReturnAllotment command) {
-        return new AllotmentReturned(command.commandId(), command.eventId(), closed(command));
+        return new AllotmentReturned(command.commandId(), command.saleId(), closed(command));
     }
 
     private int closed(ReturnAllotment command) {
-        var allotment = byEvent.get(command.eventId());
+        var allotment = byEvent.get(command.saleId());
         if (allotment == null) {
-            put(new Allotment(command.eventId(), command.commandId(), new State.Forgone()));
+            put(new Allotment(command.saleId(), command.commandId(), new State.Forgone()));
             return 0;
         }
         return switch (allotment.state()) {
@@ -100,35 +100,35 @@ final class Allotments {
     }
 
     /// Returns the sale's allotment if it is open, or else null.
-    State.@Nullable Open open(SaleId eventId) {
-        var allotment = byEvent.get(eventId);
+    State.@Nullable Open open(SaleId saleId) {
+        var allotment = byEvent.get(saleId);
         return allotment != null && allotment.state() instanceof State.Open open ? open : null;
     }
 
     /// Units of this product that an order of the sale can have; 0 if the sale is unknown, has
     /// ended or sells another product.
-    int left(SaleId eventId, ProductId productId) {
-        var open = open(eventId);
+    int left(SaleId saleId, ProductId productId) {
+        var open = open(saleId);
         return open != null && open.units().productId().equals(productId) ? open.rest() : 0;
     }
 
     /// Moves units from an open sale to one of its orders.
     ///
     /// @return the price of one unit in minor units
-    long draw(SaleId eventId, int quantity) {
-        return change(eventId, -quantity).units().price();
+    long draw(SaleId saleId, int quantity) {
+        return change(saleId, -quantity).units().price();
     }
 
     /// Moves units from an order back to its open sale.
-    void takeBack(SaleId eventId, int quantity) {
-        change(eventId, quantity);
+    void takeBack(SaleId saleId, int quantity) {
+        change(saleId, quantity);
     }
 
-    private State.Open change(SaleId eventId, int by) {
-        var allotment = byEvent.get(eventId);
-        var open = open(eventId);
+    private State.Open change(SaleId saleId, int by) {
+        var allotment = byEvent.get(saleId);
+        var open = open(saleId);
         if (allotment == null || open == null) {
-            throw new IllegalStateException("event " + eventId + " is not open");
+            throw new IllegalStateException("event " + saleId + " is not open");
         }
         var next = new State.Open(open.units(), open.rest() + by);
         put(allotment.to(next));
@@ -143,7 +143,7 @@ final class Allotments {
     private void remember(Allotment allotment) {
         byCommand.put(Key.of(allotment), allotment);
         if (!(allotment.state() instanceof State.Refused)) {
-            byEvent.put(allotment.eventId(), allotment);
+            byEvent.put(allotment.saleId(), allotment);
         }
     }
 
@@ -152,10 +152,10 @@ final class Allotments {
         return changed.values();
     }
 
-    private record Key(SaleId eventId, CommandId commandId) {
+    private record Key(SaleId saleId, CommandId commandId) {
 
         static Key of(Allotment allotment) {
-            return new Key(allotment.eventId(), allotment.commandId());
+            return new Key(allotment.saleId(), allotment.commandId());
         }
     }
 }

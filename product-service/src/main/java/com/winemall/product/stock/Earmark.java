@@ -14,7 +14,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 /// @param behind a sequence in the product's queue. Orders up to it came before the sale, and get
 ///   units first
 public record Earmark(
-        SaleId eventId,
+        SaleId saleId,
         ProductId productId,
         CommandId commandId,
         int version,
@@ -28,15 +28,15 @@ public record Earmark(
 
     Earmark plus(int more) {
         return new Earmark(
-                eventId, productId, commandId, version, wanted, Math.addExact(units, more), behind);
+                saleId, productId, commandId, version, wanted, Math.addExact(units, more), behind);
     }
 
     /// Returns the earmark that is left after these units went to the sale's allotment.
     Earmark allotted(int taken) {
-        return new Earmark(eventId, productId, commandId, version, 0, units - taken, behind);
+        return new Earmark(saleId, productId, commandId, version, 0, units - taken, behind);
     }
 
     StockEarmarked reply() {
-        return new StockEarmarked(commandId, eventId, units);
+        return new StockEarmarked(commandId, saleId, units);
     }
 }

@@ -20,27 +20,27 @@ final class Earmarks {
     private final Set<SaleId> grown = new LinkedHashSet<>();
 
     Earmarks(Collection<Earmark> known) {
-        known.forEach(earmark -> all.put(earmark.eventId(), earmark));
+        known.forEach(earmark -> all.put(earmark.saleId(), earmark));
     }
 
-    @Nullable Earmark of(SaleId eventId) {
-        return all.get(eventId);
+    @Nullable Earmark of(SaleId saleId) {
+        return all.get(saleId);
     }
 
     void put(Earmark earmark) {
-        all.put(earmark.eventId(), earmark);
-        changed.add(earmark.eventId());
+        all.put(earmark.saleId(), earmark);
+        changed.add(earmark.saleId());
     }
 
-    void remove(SaleId eventId) {
-        all.remove(eventId);
-        changed.add(eventId);
+    void remove(SaleId saleId) {
+        all.remove(saleId);
+        changed.add(saleId);
     }
 
     /// Adds units that the caller has taken from the stock, and notes that the sale must be told.
     void add(Earmark earmark, int units) {
         put(earmark.plus(units));
-        grown.add(earmark.eventId());
+        grown.add(earmark.saleId());
     }
 
     /// Gives free units to the sales that lack some and came before the queued order with this
@@ -52,7 +52,7 @@ final class Earmarks {
                         .filter(it -> it.missing() > 0 && it.behind() < before)
                         .sorted(
                                 Comparator.comparingLong(Earmark::behind)
-                                        .thenComparing(Earmark::eventId))
+                                        .thenComparing(Earmark::saleId))
                         .toList();
         for (var earmark : missing) {
             int units = Math.min(earmark.missing(), stock.free());
@@ -68,13 +68,13 @@ final class Earmarks {
     }
 
     List<SaleId> removed() {
-        return changed.stream().filter(eventId -> !all.containsKey(eventId)).toList();
+        return changed.stream().filter(saleId -> !all.containsKey(saleId)).toList();
     }
 
     /// Returns the messages for planned sales that got units outside of a reply to their command.
     List<StockEarmarked> announcements() {
         return changed().stream()
-                .filter(it -> grown.contains(it.eventId()) && it.wanted() > 0)
+                .filter(it -> grown.contains(it.saleId()) && it.wanted() > 0)
                 .map(Earmark::reply)
                 .toList();
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param commandId the `ReserveStock` it answers, or the command that released the order's stock
 ///   if that arrived first
 /// @param customerId absent if the releasing command arrived first
-/// @param eventId the sale that the units belong to
+/// @param saleId the sale that the units belong to
 /// @param title of the product when it was reserved; absent if there is no such product
 /// @param unitPrice in minor units, when it was reserved
 /// @param fromQueue whether the order is or was queued for stock
@@ -26,7 +26,7 @@ public record Hold(
         ProductId productId,
         CommandId commandId,
         @Nullable CustomerId customerId,
-        @Nullable SaleId eventId,
+        @Nullable SaleId saleId,
         int quantity,
         @Nullable LocalizedText title,
         long unitPrice,
@@ -54,7 +54,7 @@ public record Hold(
                 productId,
                 commandId,
                 customerId,
-                eventId,
+                saleId,
                 units,
                 newTitle,
                 price,

@@ -33,20 +33,20 @@ public class ReceiveStockHandler {
     ///
     /// @return empty if the sale is not planned or open with this product
     public Optional<Outcome> handleFor(
-            SaleId eventId, ProductId productId, int quantity, String reference) {
+            SaleId saleId, ProductId productId, int quantity, String reference) {
         return changes.change(
                         productId,
-                        Set.of(eventId),
-                        batch -> receiveFor(eventId, batch, productId, quantity, reference))
+                        Set.of(saleId),
+                        batch -> receiveFor(saleId, batch, productId, quantity, reference))
                 .orElse(Optional.of(Outcome.UNKNOWN_PRODUCT));
     }
 
     private Optional<Outcome> receiveFor(
-            SaleId eventId, StockBatch batch, ProductId productId, int quantity, String reference) {
+            SaleId saleId, StockBatch batch, ProductId productId, int quantity, String reference) {
         if (stocks.isReceived(productId, reference)) {
             return Optional.of(Outcome.COUNTED_BEFORE);
         }
-        return batch.receiveFor(eventId, productId, quantity, reference)
+        return batch.receiveFor(saleId, productId, quantity, reference)
                 ? Optional.of(counted(productId, quantity, reference))
                 : Optional.empty();
     }

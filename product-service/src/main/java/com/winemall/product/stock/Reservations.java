@@ -49,7 +49,7 @@ final class Reservations {
                         .toList();
         if (tooLow.isEmpty()) {
             holdAll(command, wanted);
-        } else if (command.eventId() != null) {
+        } else if (command.saleId() != null) {
             // Only the sale's allotment is too small, so nothing is reordered. The order does not
             // join the product's queue, because sales have queues of their own.
             refuse(command, wanted, CancelReason.STOCK_OUT);
@@ -70,7 +70,7 @@ final class Reservations {
         var stock = stocks.get(productId);
         return stock != null
                 && (stock.isForSale()
-                        || command.eventId() != null
+                        || command.saleId() != null
                         || command.lines().stream().allMatch(line -> line.unitPrice() != null));
     }
 
@@ -84,8 +84,8 @@ final class Reservations {
 
     /// @return the price of one unit
     private long take(ReserveStock command, Stock stock, int quantity) {
-        if (command.eventId() != null) {
-            return allotments.draw(command.eventId(), quantity);
+        if (command.saleId() != null) {
+            return allotments.draw(command.saleId(), quantity);
         }
         stock.hold(quantity);
         return command.lines().stream()
@@ -97,9 +97,9 @@ final class Reservations {
 
     /// Units that this order can have from the stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
-        return command.eventId() == null
+        return command.saleId() == null
                 ? stock(productId).unclaimed()
-                : allotments.left(command.eventId(), productId);
+                : allotments.left(command.saleId(), productId);
     }
 
     private void joinQueue(ReserveStock command, Map<ProductId, Integer> wanted) {
@@ -136,7 +136,7 @@ final class Reservations {
                 productId,
                 command.commandId(),
                 command.customerId(),
-                command.eventId(),
+                command.saleId(),
                 quantity,
                 stock == null ? null : stock.title(),
                 unitPrice,

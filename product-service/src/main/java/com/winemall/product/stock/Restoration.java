@@ -105,7 +105,7 @@ final class Restoration {
             note(missing, line, units - available(stock));
             return;
         }
-        SaleId sale = inAllotment(stock) >= units ? command.eventId() : null;
+        SaleId sale = inAllotment(stock) >= units ? command.saleId() : null;
         if (sale == null) {
             stock.holdForQueue(units);
         } else {
@@ -150,9 +150,7 @@ final class Restoration {
     }
 
     private int inAllotment(Stock stock) {
-        return command.eventId() == null
-                ? 0
-                : allotments.left(command.eventId(), stock.productId());
+        return command.saleId() == null ? 0 : allotments.left(command.saleId(), stock.productId());
     }
 
     private static void note(List<OrderLine> list, ReducedLine line, int units) {

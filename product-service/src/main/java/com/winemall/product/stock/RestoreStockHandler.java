@@ -34,7 +34,7 @@ public class RestoreStockHandler {
         orders.add(command.orderId());
         var products =
                 command.lines().stream().map(ReducedLine::productId).collect(Collectors.toSet());
-        var sales = Stream.ofNullable(command.eventId()).collect(Collectors.toSet());
+        var sales = Stream.ofNullable(command.saleId()).collect(Collectors.toSet());
         return transaction.execute(status -> {
             var batch = stocks.load(products, orders, sales, clock.instant());
             var outcome = batch.handle(command);

@@ -154,8 +154,8 @@ final class Returns {
 
     /// Returns units to the sale that they came from if it is open, or else to the stock.
     void giveBack(Hold hold, int units) {
-        if (hold.eventId() != null && allotments.open(hold.eventId()) != null) {
-            allotments.takeBack(hold.eventId(), units);
+        if (hold.saleId() != null && allotments.open(hold.saleId()) != null) {
+            allotments.takeBack(hold.saleId(), units);
         } else {
             stock(hold.productId()).release(units);
         }

@@ -49,7 +49,7 @@ public final class StockBatch {
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Allotments allotments;
     private final Earmarks earmarks;
-    private final EventStock eventStock;
+    private final SaleStock saleStock;
     private final OrderHolds holds;
     private final ReservationQueue queue;
     private final Reservations reservations;
@@ -74,8 +74,8 @@ public final class StockBatch {
         this.holds = new OrderHolds(holds);
         this.earmarks = new Earmarks(earmarks);
         this.queue = new ReservationQueue(now, this.holds, this.earmarks);
-        this.eventStock =
-                new EventStock(this.stocks, this.allotments, this.earmarks, queue, movements);
+        this.saleStock =
+                new SaleStock(this.stocks, this.allotments, this.earmarks, queue, movements);
         this.reservations = new Reservations(now, this.stocks, this.allotments, this.holds);
         this.returns = new Returns(this.stocks, this.allotments, this.holds, this.queue, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
@@ -96,10 +96,10 @@ public final class StockBatch {
 
     public AllotmentReply handle(AllotmentCommand command) {
         return switch (command) {
-            case EarmarkStock earmark -> eventStock.earmark(earmark);
-            case AllotStock allot -> eventStock.allot(allot);
-            case ReduceAllotment reduce -> eventStock.reduce(reduce);
-            case ReturnAllotment giveBack -> eventStock.takeBack(giveBack);
+            case EarmarkStock earmark -> saleStock.earmark(earmark);
+            case AllotStock allot -> saleStock.allot(allot);
+            case ReduceAllotment reduce -> saleStock.reduce(reduce);
+            case ReturnAllotment giveBack -> saleStock.takeBack(giveBack);
         };
     }
 
@@ -155,14 +155,14 @@ public final class StockBatch {
     ///
     /// @param reference of the receipt, which the caller knows to be new
     /// @return false if the sale is not planned or open with this product; nothing has changed then
-    public boolean receiveFor(SaleId eventId, ProductId productId, int quantity, String reference) {
-        if (!eventStock.sells(eventId, productId)) {
+    public boolean receiveFor(SaleId saleId, ProductId productId, int quantity, String reference) {
+        if (!saleStock.sells(saleId, productId)) {
             return false;
         }
         var stock = stock(productId);
         stock.receive(quantity);
         movements.add(new Movement(productId, Movement.Kind.RECEIVED, quantity, reference));
-        eventStock.keep(eventId, stock, quantity);
+        saleStock.keep(saleId, stock, quantity);
         return true;
     }
 

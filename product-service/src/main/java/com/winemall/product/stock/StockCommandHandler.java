@@ -57,7 +57,7 @@ public class StockCommandHandler {
                     };
             log.atInfo()
                     .addKeyValue(
-                            command instanceof AllotmentCommand ? "eventId" : "orderId",
+                            command instanceof AllotmentCommand ? "saleId" : "orderId",
                             command.key())
                     .addKeyValue("command", command.getClass().getSimpleName())
                     .addKeyValue("reply", answer.message().getClass().getSimpleName())
@@ -77,21 +77,21 @@ public class StockCommandHandler {
                 case StockCommand ofOrder -> {
                     orders.add(ofOrder.orderId());
                     ofOrder.lines().stream().map(OrderLine::productId).forEach(products::add);
-                    if (ofOrder instanceof ReserveStock reserve && reserve.eventId() != null) {
-                        events.add(reserve.eventId());
+                    if (ofOrder instanceof ReserveStock reserve && reserve.saleId() != null) {
+                        events.add(reserve.saleId());
                     }
                 }
                 case EarmarkStock earmark -> {
-                    events.add(earmark.eventId());
+                    events.add(earmark.saleId());
                     products.add(earmark.productId());
                 }
                 case AllotStock allot -> {
-                    events.add(allot.eventId());
+                    events.add(allot.saleId());
                     products.add(allot.productId());
                 }
-                case ReduceAllotment reduce -> events.add(reduce.eventId());
+                case ReduceAllotment reduce -> events.add(reduce.saleId());
                 case ReturnAllotment giveBack -> {
-                    events.add(giveBack.eventId());
+                    events.add(giveBack.saleId());
                     if (giveBack.heir() != null) {
                         events.add(giveBack.heir());
                     }

@@ -225,7 +225,7 @@ class AllotmentSimulation {
 
         private void notice(ProductCommand command, Message answer) {
             var what = answer.getClass().getSimpleName();
-            boolean ofEvent = command instanceof ReserveStock reserve && reserve.eventId() != null;
+            boolean ofEvent = command instanceof ReserveStock reserve && reserve.saleId() != null;
             boolean withRest = answer instanceof AllotmentReturned back && back.quantity() > 0;
             if (answer instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
                 happened.add(what + " by some");

@@ -101,7 +101,7 @@ class EarmarkSimulation {
                             && command instanceof AllotStock allot
                             && stocks.earmarks().stream()
                                     .anyMatch(it ->
-                                            it.eventId().equals(allot.eventId())
+                                            it.saleId().equals(allot.saleId())
                                                     && it.productId().equals(allot.productId())
                                                     && it.wanted() > 0
                                                     && it.units() >= allot.quantity());
@@ -127,7 +127,7 @@ class EarmarkSimulation {
                 assertThat(stocks.earmarks())
                         .as(where())
                         .anyMatch(it ->
-                                it.eventId().equals(earmark.eventId())
+                                it.saleId().equals(earmark.saleId())
                                         && it.units() >= earmark.units());
             }
         }

@@ -193,7 +193,7 @@ final class NaiveStock {
         if (refused != null) {
             return refused;
         }
-        var event = events.get(command.eventId());
+        var event = events.get(command.saleId());
         if (event != null && event.isOpen() && event.quantity < command.quantity()) {
             int possible = event.quantity + forNewcomers(event.wine);
             if (possible < command.quantity()) {
@@ -204,7 +204,7 @@ final class NaiveStock {
             event.quantity = command.quantity();
         }
         if (event == null && forNewcomers(command.productId()) >= command.quantity()) {
-            event = new Event(command.eventId(), command.productId(), command.quantity(), command);
+            event = new Event(command.saleId(), command.productId(), command.quantity(), command);
             events.put(event.id, event);
             sellOpenUnits(event.wine, event.quantity);
         }
@@ -225,13 +225,13 @@ final class NaiveStock {
 
     private static AllotmentRejected rejected(AllotStock command, int available) {
         return new AllotmentRejected(
-                command.commandId(), command.eventId(), command.quantity(), available);
+                command.commandId(), command.saleId(), command.quantity(), available);
     }
 
     private AllotmentReply reduce(ReduceAllotment command) {
-        var event = events.get(command.eventId());
+        var event = events.get(command.saleId());
         if (event == null || !event.isOpen()) {
-            return new AllotmentReduced(command.commandId(), command.eventId(), 0);
+            return new AllotmentReduced(command.commandId(), command.saleId(), 0);
         }
         writeOff(event, command.writtenOff());
         while (event.givenBack < command.givenBack() && rest(event) > 0) {
@@ -249,8 +249,7 @@ final class NaiveStock {
     }
 
     private AllotmentReply giveBack(ReturnAllotment command) {
-        var event =
-                events.computeIfAbsent(command.eventId(), id -> new Event(id, NO_WINE, 0, null));
+        var event = events.computeIfAbsent(command.saleId(), id -> new Event(id, NO_WINE, 0, null));
         if (event.isOpen()) {
             writeOff(event, command.writtenOff() == null ? 0 : command.writtenOff());
             event.returned = rest(event);
@@ -269,8 +268,8 @@ final class NaiveStock {
                         command,
                         line.productId(),
                         line.quantity(),
-                        command.eventId(),
-                        command.eventId() == null
+                        command.saleId(),
+                        command.saleId() == null
                                 ? RememberedStocks.PRICE
                                 : AllotmentSimulation.EVENT_PRICE);
         int available = available(command, line.productId());
@@ -294,10 +293,10 @@ final class NaiveStock {
     }
 
     private int available(ReserveStock command, ProductId wine) {
-        if (command.eventId() == null) {
+        if (command.saleId() == null) {
             return forNewcomers(wine);
         }
-        var event = events.get(command.eventId());
+        var event = events.get(command.saleId());
         return event != null && event.wine.equals(wine) ? rest(event) : 0;
     }
 

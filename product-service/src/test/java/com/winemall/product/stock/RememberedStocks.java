@@ -98,8 +98,8 @@ final class RememberedStocks {
         stocks.putAll(loaded);
         batch.changedHolds().forEach(this::store);
         batch.changedAllotments()
-                .forEach(it -> allotments.put(it.eventId() + "/" + it.commandId(), it));
-        batch.changedEarmarks().forEach(it -> earmarks.put(it.eventId(), it));
+                .forEach(it -> allotments.put(it.saleId() + "/" + it.commandId(), it));
+        batch.changedEarmarks().forEach(it -> earmarks.put(it.saleId(), it));
         batch.endedEarmarks().forEach(earmarks::remove);
         earmarkNews.addAll(batch.earmarked());
         movements.addAll(batch.movements());

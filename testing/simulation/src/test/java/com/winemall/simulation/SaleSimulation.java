@@ -24,7 +24,7 @@ class SaleSimulation {
                 "ADMISSION ENDED",
                 "WISH PAID",
                 "WISH ENDED",
-                "EventCalledOff",
+                "SaleCalledOff",
                 "deleted",
                 "written off",
                 "given back");
@@ -44,7 +44,7 @@ class SaleSimulation {
                 "AllocationEnding",
                 "AllocationWithdrawn",
                 "WishNotGranted",
-                "EventCalledOff",
+                "SaleCalledOff",
                 "deleted",
                 "written off",
                 "given back");

@@ -315,7 +315,7 @@ final class SaleWorld {
 
     private void changed(Order order) {
         require(
-                order.eventId() == null || order.status() != OrderStatus.STOCK_OUT,
+                order.saleId() == null || order.status() != OrderStatus.STOCK_OUT,
                 order.id() + " did not get the units that it was promised");
         if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
             network.after(
@@ -402,7 +402,7 @@ final class SaleWorld {
         if (sale.current().cancellation() != null) {
             var told =
                     sale.notices().stream()
-                            .filter(it -> it instanceof QueueEvent.EventCalledOff)
+                            .filter(it -> it instanceof QueueEvent.SaleCalledOff)
                             .map(QueueEvent::customerId)
                             .toList();
             for (var order : sale.orders()) {

@@ -265,7 +265,7 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
     }
 
     List<Order> orders() {
-        return orders.all().stream().filter(it -> sale.id().equals(it.eventId())).toList();
+        return orders.all().stream().filter(it -> sale.id().equals(it.saleId())).toList();
     }
 
     List<Draw> draws() {

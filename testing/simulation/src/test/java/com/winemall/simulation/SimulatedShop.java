@@ -215,7 +215,7 @@ final class SimulatedShop {
         public Following handle(Message message) {
             return message instanceof AllotmentReply reply
                     ? sales.values().stream()
-                            .filter(it -> it.current().id().equals(reply.eventId()))
+                            .filter(it -> it.current().id().equals(reply.saleId()))
                             .findAny()
                             .orElseThrow()
                             .handle(reply)

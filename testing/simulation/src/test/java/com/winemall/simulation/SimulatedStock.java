@@ -127,7 +127,7 @@ final class SimulatedStock implements SimulatedService {
         batch.changedStocks().forEach(stock -> stocks.put(stock.productId(), stock));
         batch.changedHolds().forEach(this::store);
         batch.changedAllotments().forEach(this::store);
-        batch.changedEarmarks().forEach(earmark -> earmarks.put(earmark.eventId(), earmark));
+        batch.changedEarmarks().forEach(earmark -> earmarks.put(earmark.saleId(), earmark));
         batch.endedEarmarks().forEach(earmarks::remove);
         batch.earmarked().forEach(reply -> following.throughOutbox(orders, reply));
         batch.announcements().forEach(reply -> following.throughOutbox(orchestrator, reply));
@@ -143,7 +143,7 @@ final class SimulatedStock implements SimulatedService {
         if (allotment.state() instanceof Allotment.State.Refused) {
             refusals.add(allotment);
         } else {
-            allotments.put(allotment.eventId(), allotment);
+            allotments.put(allotment.saleId(), allotment);
         }
     }
 
@@ -202,7 +202,7 @@ final class SimulatedStock implements SimulatedService {
                 it.productId(),
                 it.commandId(),
                 it.customerId(),
-                it.eventId(),
+                it.saleId(),
                 it.quantity(),
                 it.title(),
                 it.unitPrice(),

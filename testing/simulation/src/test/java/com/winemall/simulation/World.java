@@ -203,7 +203,7 @@ final class World {
                 + (isKept && stock.holdOf(order.id()).fromQueue() ? " from the queue" : "")
                 + (isKept && lostItsCoupon(order) ? " at the full price" : "")
                 + (isKept && account.captured == 0 ? " for nothing" : "")
-                + (order.eventId() == null ? "" : " of an event")
+                + (order.saleId() == null ? "" : " of an event")
                 + (account.wasVoided ? ", voided" : "")
                 + (account.refunded > 0 ? ", refunded" : "");
     }
@@ -453,7 +453,7 @@ final class World {
                 id,
                 "is paid and its stock is " + stock.stateOf(id));
         require(
-                Objects.equals(stock.holdOf(id).eventId(), order.eventId()),
+                Objects.equals(stock.holdOf(id).saleId(), order.saleId()),
                 id,
                 "was not given the units meant for it");
         require(coupons.isUsedBy(id) == hasCoupon, id, "is paid and its coupon is not used");

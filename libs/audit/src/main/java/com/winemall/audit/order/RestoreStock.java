@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the stock agree with a paid order, after one of the two has lost a transaction.
 ///
-/// @param eventId the sale whose allotment the order draws from
+/// @param saleId the sale whose allotment the order draws from
 /// @param lines what the order has
 /// @param displaced orders that give up their units of the wines that this order lacks. The caller
 ///   cancels them afterwards
 public record RestoreStock(
         OrderId orderId,
         CustomerId customerId,
-        @Nullable SaleId eventId,
+        @Nullable SaleId saleId,
         List<ReducedLine> lines,
         Set<OrderId> displaced) {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param number position among the admitted customers, from 1
 @WireName("EntryDecided")
 public record EntryDecided(
-        SaleId eventId,
+        SaleId saleId,
         CustomerId customerId,
         String outcome,
         @Nullable OrderId orderId,
@@ -23,6 +23,6 @@ public record EntryDecided(
         implements Message {
     @Override
     public String key() {
-        return eventId.toString();
+        return saleId.toString();
     }
 }

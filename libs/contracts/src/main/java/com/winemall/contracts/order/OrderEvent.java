@@ -49,7 +49,7 @@ public sealed interface OrderEvent extends Message {
             List<OrderLine> lines,
             @Nullable CouponCode couponCode,
             WhenOutOfStock whenOutOfStock,
-            @Nullable SaleId eventId,
+            @Nullable SaleId saleId,
             Duration paymentWindow,
             Duration reservationWindow,
             Instant waitUntil,

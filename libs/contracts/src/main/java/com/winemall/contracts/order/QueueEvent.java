@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// An event of a customer's place in the queue of a sale event, or on the list of an allocation.
 public sealed interface QueueEvent extends Message {
 
-    SaleId eventId();
+    SaleId saleId();
 
     CustomerId customerId();
 
@@ -35,9 +35,9 @@ public sealed interface QueueEvent extends Message {
     ///
     /// @param ticket 0: each customer is told once
     /// @param message the merchant's words
-    @WireName("EventCalledOff")
-    record EventCalledOff(
-            SaleId eventId,
+    @WireName("SaleCalledOff")
+    record SaleCalledOff(
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -51,7 +51,7 @@ public sealed interface QueueEvent extends Message {
     /// @param position from 1
     @WireName("QueueJoined")
     record QueueJoined(
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -63,7 +63,7 @@ public sealed interface QueueEvent extends Message {
     /// The customer gets no units: the event closed, or fewer are left than the customer wanted.
     @WireName("QueueClosed")
     record QueueClosed(
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -79,7 +79,7 @@ public sealed interface QueueEvent extends Message {
     /// @param message the merchant's words about the offer, if there are any
     @WireName("AllocationOffered")
     record AllocationOffered(
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -99,7 +99,7 @@ public sealed interface QueueEvent extends Message {
     /// @param packSize the bottles in one unit; absent for single bottles
     @WireName("AllocationEnding")
     record AllocationEnding(
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -114,7 +114,7 @@ public sealed interface QueueEvent extends Message {
     /// The merchant has taken the customer off the list of an allocation.
     @WireName("AllocationWithdrawn")
     record AllocationWithdrawn(
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -125,7 +125,7 @@ public sealed interface QueueEvent extends Message {
     /// An allocation has ended without a unit for the customer's wish.
     @WireName("WishNotGranted")
     record WishNotGranted(
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// A command about the stock reserved for a sale event (its allotment).
 public sealed interface AllotmentCommand extends ProductCommand {
 
-    SaleId eventId();
+    SaleId saleId();
 
     @Override
     default String key() {
-        return eventId().toString();
+        return saleId().toString();
     }
 
     /// Set units aside for a planned sale event: those that there are now, and the missing ones as
@@ -22,7 +22,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// @param version of the plan; a newer one replaces it, an older one has no effect
     @WireName("EarmarkStock")
     record EarmarkStock(
-            CommandId commandId, SaleId eventId, int version, ProductId productId, int quantity)
+            CommandId commandId, SaleId saleId, int version, ProductId productId, int quantity)
             implements AllotmentCommand {}
 
     /// Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has
@@ -33,7 +33,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     @WireName("AllotStock")
     record AllotStock(
             CommandId commandId,
-            SaleId eventId,
+            SaleId saleId,
             ProductId productId,
             int quantity,
             @Nullable Long price)
@@ -48,7 +48,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     @WireName("ReduceAllotment")
     record ReduceAllotment(
             CommandId commandId,
-            SaleId eventId,
+            SaleId saleId,
             int givenBack,
             int writtenOff,
             @Nullable String reason)
@@ -62,14 +62,11 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///   are none
     @WireName("ReturnAllotment")
     record ReturnAllotment(
-            CommandId commandId,
-            SaleId eventId,
-            @Nullable SaleId heir,
-            @Nullable Integer writtenOff)
+            CommandId commandId, SaleId saleId, @Nullable SaleId heir, @Nullable Integer writtenOff)
             implements AllotmentCommand {
 
-        public ReturnAllotment(CommandId commandId, SaleId eventId) {
-            this(commandId, eventId, null, null);
+        public ReturnAllotment(CommandId commandId, SaleId saleId) {
+            this(commandId, saleId, null, null);
         }
     }
 }

@@ -38,7 +38,7 @@ public sealed interface StockCommand extends ProductCommand {
             CustomerId customerId,
             List<OrderLine> lines,
             WhenOutOfStock whenOutOfStock,
-            @Nullable SaleId eventId,
+            @Nullable SaleId saleId,
             Duration holdFor,
             Duration holdForWhenServed,
             Instant waitUntil)

@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 /// The reply to a command about a sale event's allotment.
 public sealed interface AllotmentReply extends OrderReply {
 
-    SaleId eventId();
+    SaleId saleId();
 
     @Override
     default String key() {
-        return eventId().toString();
+        return saleId().toString();
     }
 
     /// So many units are set aside for the planned event. Sent again with the same command id when
     /// it has more.
     @WireName("StockEarmarked")
-    record StockEarmarked(CommandId commandId, SaleId eventId, int quantity)
+    record StockEarmarked(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
     /// The units are reserved for the sale event.
@@ -31,7 +31,7 @@ public sealed interface AllotmentReply extends OrderReply {
     @WireName("StockAllotted")
     record StockAllotted(
             CommandId commandId,
-            SaleId eventId,
+            SaleId saleId,
             int quantity,
             long price,
             @Nullable LocalizedText wine)
@@ -41,12 +41,12 @@ public sealed interface AllotmentReply extends OrderReply {
     ///
     /// @param quantity all units that it has given back or written off so far
     @WireName("AllotmentReduced")
-    record AllotmentReduced(CommandId commandId, SaleId eventId, int quantity)
+    record AllotmentReduced(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
     /// There are fewer units in stock than the event requested.
     @WireName("AllotmentRejected")
-    record AllotmentRejected(CommandId commandId, SaleId eventId, int requested, int available)
+    record AllotmentRejected(CommandId commandId, SaleId saleId, int requested, int available)
             implements AllotmentReply {}
 
     /// The units that the event did not sell are back in stock.
@@ -55,11 +55,11 @@ public sealed interface AllotmentReply extends OrderReply {
     ///   named one
     @WireName("AllotmentReturned")
     record AllotmentReturned(
-            CommandId commandId, SaleId eventId, int quantity, @Nullable Integer unitsOfHeir)
+            CommandId commandId, SaleId saleId, int quantity, @Nullable Integer unitsOfHeir)
             implements AllotmentReply {
 
-        public AllotmentReturned(CommandId commandId, SaleId eventId, int quantity) {
-            this(commandId, eventId, quantity, null);
+        public AllotmentReturned(CommandId commandId, SaleId saleId, int quantity) {
+            this(commandId, saleId, quantity, null);
         }
     }
 }

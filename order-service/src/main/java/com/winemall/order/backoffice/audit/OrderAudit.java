@@ -51,9 +51,9 @@ class OrderAudit {
     @Bean
     AuditFacts saleEvents() {
         return new AuditFacts(
-                "sale-events",
+                "sales",
                 """
-                select id as event_id, product_id, quantity, available, requests,
+                select id as sale_id, product_id, quantity, available, requests,
                        case status when 'KEPT' then 'SETTLED' else status end as status
                 from sale
                 where id > :after and (:all or id = any(:ids::uuid[]))

@@ -43,10 +43,10 @@ final class SalesTally {
         total = total.plus(figures);
         byCustomer.merge(booking.customerId(), figures, SalesFigures::plus);
         byDay.merge(LocalDate.ofInstant(booking.at(), zone), figures, SalesFigures::plus);
-        if (booking.eventId() == null) {
+        if (booking.saleId() == null) {
             outsideSales = outsideSales.plus(figures);
         } else {
-            bySale.merge(booking.eventId(), figures, SalesFigures::plus);
+            bySale.merge(booking.saleId(), figures, SalesFigures::plus);
         }
         for (var line : lines) {
             var ofLine = SalesFigures.of(booking.kind(), List.of(line));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// A movement of money, with what it was for. Amounts are in minor units and include VAT. Amounts
 /// and units are negative if the money left the shop.
 ///
-/// @param eventId the release or allocation of the order, if it has one
+/// @param saleId the release or allocation of the order, if it has one
 /// @param reference the provider's own id of the payment
 /// @param vatPercent the rate that the order keeps; null if it has none, and then its VAT is 0
 public record Booking(
@@ -20,7 +20,7 @@ public record Booking(
         Kind kind,
         OrderId orderId,
         CustomerId customerId,
-        @Nullable SaleId eventId,
+        @Nullable SaleId saleId,
         @Nullable String reference,
         @Nullable BigDecimal vatPercent,
         Split split) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record PaidOrder(
         OrderId id,
         CustomerId customerId,
-        @Nullable SaleId eventId,
+        @Nullable SaleId saleId,
         boolean isEnded,
         List<LineItem> lines,
         long deliveryCost,
@@ -91,7 +91,7 @@ record PaidOrder(
     }
 
     private Booking booking(Instant at, Kind kind, Split split) {
-        return new Booking(at, kind, id, customerId, eventId, reference, vatPercent, split);
+        return new Booking(at, kind, id, customerId, saleId, reference, vatPercent, split);
     }
 
     /// The money of a `Reduction`, whose fields have the same names.

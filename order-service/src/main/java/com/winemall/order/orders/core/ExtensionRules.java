@@ -26,7 +26,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now)) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.eventId() != null) {
+        if (order.saleId() != null) {
             return new Outcome.OthersWait(order);
         }
         var last = batch.extensions.find(order);

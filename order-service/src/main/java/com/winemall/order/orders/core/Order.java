@@ -346,8 +346,8 @@ public final class Order {
         return placement.terms().origin();
     }
 
-    public @Nullable SaleId eventId() {
-        return placement.terms().eventId();
+    public @Nullable SaleId saleId() {
+        return placement.terms().saleId();
     }
 
     public Checkout checkout() {

@@ -38,7 +38,7 @@ final class OrderEvents {
                 order.lines().stream().map(line -> line(line, isFree)).toList(),
                 order.checkout().couponCode(),
                 order.whenOutOfStock(),
-                order.eventId(),
+                order.saleId(),
                 order.origin().isUnattended() ? reservationWindow : times.paymentWindow(),
                 reservationWindow,
                 order.waitUntil(),

@@ -16,13 +16,13 @@ public record Placement(
 
     /// Where an order comes from, and how it gets its stock.
     ///
-    /// @param eventId the sale from whose allotment the order draws; absent if it draws from the
+    /// @param saleId the sale from whose allotment the order draws; absent if it draws from the
     ///   stock
     /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
     ///   default
     public record Terms(
             OrderOrigin origin,
             WhenOutOfStock whenOutOfStock,
-            @Nullable SaleId eventId,
+            @Nullable SaleId saleId,
             @Nullable Duration reservationWindow) {}
 }

@@ -63,7 +63,7 @@ final class OrderRows {
                                     "text",
                                     it -> convert(it.checkout().placedBy(), Order.Staff::name)),
                             column("origin", "text", Order::origin),
-                            column("sale_id", "uuid", Order::eventId),
+                            column("sale_id", "uuid", Order::saleId),
                             column("replaces", "uuid", Order::replaces),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(

@@ -105,7 +105,7 @@ public record OrderView(
                 order.total(),
                 order.paymentDueAt(),
                 order.position(),
-                order.eventId(),
+                order.saleId(),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
                 PickupView.of(order.handover().pickup()),

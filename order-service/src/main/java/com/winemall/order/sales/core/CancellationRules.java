@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.order.QueueEvent.EventCalledOff;
+import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +39,7 @@ public record CancellationRules(LockedSale sale) {
             sale.effects
                     .notices()
                     .add(
-                            new EventCalledOff(
+                            new SaleCalledOff(
                                     sale.id,
                                     customer,
                                     0,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A limited sale as it is stored. [LockedSale] has the rules that change it.
 ///
-/// @param id also names its allotment in product-service, and is the `eventId` of its orders
+/// @param id also names its allotment in product-service, and is the `saleId` of its orders
 /// @param plan has no price until the units are allotted, if they are sold at the list price
 /// @param wine its title for the mails; absent until the units are allotted
 /// @param opensAt the actual start, which an operator may bring forward

@@ -52,7 +52,7 @@ public class EntryHistory implements KeepsRows {
                         on conflict on constraint sale_entry_once do nothing
                         """)
                 .param("ids", texts(results, _ -> ids.next()))
-                .param("events", texts(results, EntryDecided::eventId))
+                .param("events", texts(results, EntryDecided::saleId))
                 .param("customers", texts(results, EntryDecided::customerId))
                 .param("outcomes", texts(results, EntryDecided::outcome))
                 .param("orders", texts(results, EntryDecided::orderId))

@@ -52,7 +52,7 @@ class OrderEntries implements OrderBatchListener {
     private void reduce(Collection<Order> orders) {
         Map<UUID, Integer> kept = new HashMap<>();
         for (var order : orders) {
-            if (order.eventId() != null) {
+            if (order.saleId() != null) {
                 kept.put(order.id().value(), Objects.requireNonNull(order.unitsKept()));
             }
         }
@@ -71,7 +71,7 @@ class OrderEntries implements OrderBatchListener {
 
     private static List<UUID> references(Collection<Order> orders, Predicate<Order> which) {
         return orders.stream()
-                .filter(order -> order.eventId() != null)
+                .filter(order -> order.saleId() != null)
                 .filter(which)
                 .map(order -> order.id().value())
                 .toList();

@@ -241,7 +241,7 @@ class ReleaseAdmissions implements PoolOwner {
         var id = new SaleId(poolId);
         changes.getObject().admissionsStored(id);
         log.atInfo()
-                .addKeyValue("eventId", id)
+                .addKeyValue("saleId", id)
                 .addKeyValue("withdrawn", withdrawn)
                 .log("all admissions stored");
     }

@@ -60,7 +60,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
     }
 
     private boolean isReviewed(Order order) {
-        var event = order.eventId();
+        var event = order.saleId();
         return event != null
                 && events.findRelease(event)
                         .filter(it -> it.plan().safeguards().reviewed() != null)
@@ -117,7 +117,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
                                               then review.cleared_by end
                         """)
                 .param("orders", texts(orders, Order::id))
-                .param("events", texts(orders, Order::eventId))
+                .param("events", texts(orders, Order::saleId))
                 .param("customers", texts(orders, Order::customerId))
                 .param("phones", texts(orders, it -> Trait.phoneOf(eventOf(it), addressOf(it))))
                 .param(
@@ -133,7 +133,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
     }
 
     private static SaleId eventOf(Order order) {
-        return Objects.requireNonNull(order.eventId());
+        return Objects.requireNonNull(order.saleId());
     }
 
     private static Fulfilment.@Nullable Address addressOf(Order order) {
@@ -171,7 +171,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
         jdbc.sql(
                         "update order_review set card = :card, card_is_known = true where order_id = :order")
                 .param("order", due.orderId().value())
-                .param("card", fingerprint == null ? null : Trait.hash(due.eventId(), fingerprint))
+                .param("card", fingerprint == null ? null : Trait.hash(due.saleId(), fingerprint))
                 .update();
     }
 
@@ -241,7 +241,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
         return List.of(OldRows.in("order_review", "created_at < :before", KEPT_FOR));
     }
 
-    record Due(OrderId orderId, SaleId eventId, boolean isCardKnown, long revision) {}
+    record Due(OrderId orderId, SaleId saleId, boolean isCardKnown, long revision) {}
 
     /// @param traits hashes, which can only be compared
     /// @param clearedBy the name of a member of staff

@@ -281,7 +281,7 @@ class PossibleOrdersTest {
                         order.linesLeft().size(),
                         order.lines().getFirst().title() != null,
                         order.total() > 0,
-                        order.eventId() != null,
+                        order.saleId() != null,
                         order.fulfilment() == null ? null : order.fulfilment().type(),
                         order.handover().pickup() != null,
                         order.hold(),

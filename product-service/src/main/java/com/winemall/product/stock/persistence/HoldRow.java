@@ -34,7 +34,7 @@ record HoldRow(
 
     static final String COLUMNS =
             """
-            order_id, product_id, customer_id, event_id, command_id, quantity, state, title,
+            order_id, product_id, customer_id, sale_id, command_id, quantity, state, title,
             unit_price, expires_at, line_seq, announced_position, wait_until, hold_when_served,
             reason, available, given_back, written_off
             """;
@@ -72,7 +72,7 @@ record HoldRow(
 
     static Hold read(ResultSet row, int number) throws SQLException {
         var customer = row.getObject("customer_id", UUID.class);
-        var event = row.getObject("event_id", UUID.class);
+        var event = row.getObject("sale_id", UUID.class);
         var title = row.getString("title");
         return new Hold(
                 new OrderId(row.getObject("order_id", UUID.class)),

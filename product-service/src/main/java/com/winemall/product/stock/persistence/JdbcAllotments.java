@@ -26,7 +26,7 @@ import org.springframework.stereotype.Repository;
 class JdbcAllotments {
 
     private static final String COLUMNS =
-            "event_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off";
+            "sale_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off";
 
     private final JdbcClient jdbc;
 
@@ -42,7 +42,7 @@ class JdbcAllotments {
         return jdbc.sql(
                         "select "
                                 + COLUMNS
-                                + " from stock_allotment where event_id = any(:events::uuid[])")
+                                + " from stock_allotment where sale_id = any(:events::uuid[])")
                 .param("events", texts(events, SaleId::value))
                 .query(JdbcAllotments::allotment)
                 .list();
@@ -56,7 +56,7 @@ class JdbcAllotments {
         jdbc.sql(
                         """
                         insert into stock_allotment (
-                            event_id, command_id, state, product_id, quantity, price, rest,
+                            sale_id, command_id, state, product_id, quantity, price, rest,
                             available, given_back, written_off, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
@@ -64,7 +64,7 @@ class JdbcAllotments {
                             :products::uuid[], :quantities::integer[], :prices::bigint[],
                             :rests::integer[], :availables::integer[],
                             :givenBacks::integer[], :writtenOffs::integer[])
-                        on conflict (event_id, command_id) do update
+                        on conflict (sale_id, command_id) do update
                         set state = excluded.state,
                             quantity = excluded.quantity,
                             rest = excluded.rest,
@@ -73,7 +73,7 @@ class JdbcAllotments {
                             updated_at = excluded.updated_at
                         """)
                 .param("now", utc(now))
-                .param("events", texts(rows, row -> row.allotment().eventId()))
+                .param("events", texts(rows, row -> row.allotment().saleId()))
                 .param("commands", texts(rows, row -> row.allotment().commandId()))
                 .param("states", texts(rows, AllotmentRow::state))
                 .param("products", texts(rows, AllotmentRow::productId))
@@ -88,7 +88,7 @@ class JdbcAllotments {
 
     private static Allotment allotment(ResultSet row, int number) throws SQLException {
         return new Allotment(
-                new SaleId(row.getObject("event_id", UUID.class)),
+                new SaleId(row.getObject("sale_id", UUID.class)),
                 new CommandId(row.getString("command_id")),
                 state(row));
     }

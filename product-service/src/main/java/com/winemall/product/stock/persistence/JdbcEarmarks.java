@@ -25,14 +25,14 @@ class JdbcEarmarks {
     List<Earmark> of(List<Stock> stocks) {
         return jdbc.sql(
                         """
-                        select event_id, product_id, command_id, version, wanted, units, behind
+                        select sale_id, product_id, command_id, version, wanted, units, behind
                         from stock_earmark
                         where product_id = any(:products::uuid[])
                         """)
                 .param("products", texts(stocks, Stock::productId))
                 .query((row, _) ->
                         new Earmark(
-                                new SaleId(row.getObject("event_id", UUID.class)),
+                                new SaleId(row.getObject("sale_id", UUID.class)),
                                 new ProductId(row.getObject("product_id", UUID.class)),
                                 new CommandId(row.getString("command_id")),
                                 row.getInt("version"),
@@ -46,9 +46,9 @@ class JdbcEarmarks {
         jdbc.sql(
                         """
                         insert into stock_earmark (
-                            event_id, product_id, command_id, version, wanted, units, behind)
+                            sale_id, product_id, command_id, version, wanted, units, behind)
                         values (:event, :product, :command, :version, :wanted, :units, :behind)
-                        on conflict (event_id) do update
+                        on conflict (sale_id) do update
                         set product_id = excluded.product_id,
                             command_id = excluded.command_id,
                             version = excluded.version,
@@ -56,7 +56,7 @@ class JdbcEarmarks {
                             units = excluded.units,
                             behind = excluded.behind
                         """)
-                .param("event", earmark.eventId().value())
+                .param("event", earmark.saleId().value())
                 .param("product", earmark.productId().value())
                 .param("command", earmark.commandId().value())
                 .param("version", earmark.version())
@@ -67,7 +67,7 @@ class JdbcEarmarks {
     }
 
     void delete(SaleId event) {
-        jdbc.sql("delete from stock_earmark where event_id = :event")
+        jdbc.sql("delete from stock_earmark where sale_id = :event")
                 .param("event", event.value())
                 .update();
     }

@@ -91,7 +91,7 @@ class JdbcHolds {
         jdbc.sql(
                         """
                         insert into stock_hold (
-                            order_id, product_id, customer_id, event_id, command_id, quantity,
+                            order_id, product_id, customer_id, sale_id, command_id, quantity,
                             state, title, unit_price, expires_at, line_seq, announced_position,
                             wait_until, hold_when_served, reason, available, given_back, written_off, created_at, updated_at)
                         select *, :now, :now
@@ -104,7 +104,7 @@ class JdbcHolds {
                             :givenBacks::integer[], :writtenOffs::integer[])
                         on conflict (order_id, product_id) do update
                         set quantity = excluded.quantity, state = excluded.state,
-                            event_id = excluded.event_id,
+                            sale_id = excluded.sale_id,
                             title = excluded.title,
                             unit_price = excluded.unit_price,
                             expires_at = excluded.expires_at,
@@ -118,7 +118,7 @@ class JdbcHolds {
                 .param("orders", texts(rows, row -> row.hold().orderId()))
                 .param("products", texts(rows, row -> row.hold().productId()))
                 .param("customers", texts(rows, row -> row.hold().customerId()))
-                .param("events", texts(rows, row -> row.hold().eventId()))
+                .param("events", texts(rows, row -> row.hold().saleId()))
                 .param("commands", texts(rows, row -> row.hold().commandId()))
                 .param("quantities", ints(rows, row -> row.hold().quantity()))
                 .param("states", texts(rows, HoldRow::state))

@@ -58,7 +58,7 @@ class JdbcStocks implements Stocks {
         List<Hold> ofOrders = holds.of(orders);
         Set<SaleId> concerned = new HashSet<>(events);
         Stream.concat(ofOrders.stream(), expired.stream())
-                .flatMap(hold -> Stream.ofNullable(hold.eventId()))
+                .flatMap(hold -> Stream.ofNullable(hold.saleId()))
                 .forEach(concerned::add);
         return new StockBatch(
                 now, stocks, allotments.of(concerned), earmarks.of(stocks), ofOrders, expired);
@@ -78,11 +78,11 @@ class JdbcStocks implements Stocks {
                             union
                             select product_id
                             from stock_allotment
-                            where event_id = any(:events::uuid[])
+                            where sale_id = any(:events::uuid[])
                                   union
                                   select product_id
                                   from stock_earmark
-                                  where event_id = any(:events::uuid[])))
+                                  where sale_id = any(:events::uuid[])))
                         order by s.product_id
                         for update of s
                         """)

@@ -48,7 +48,7 @@ class StockQueries {
                                        as overdue_of_events
                             from stock_hold h
                             left join stock_allotment a
-                              on a.event_id = h.event_id and a.state = 'OPEN'
+                              on a.sale_id = h.sale_id and a.state = 'OPEN'
                             where h.product_id = s.product_id and h.state = 'HELD') holds
                         cross join lateral (
                             -- The units of an event's expired hold are the event's again.

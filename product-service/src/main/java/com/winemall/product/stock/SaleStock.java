@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Moves units between the stock and sales: to an [Earmark] when the sale is planned, from there to
 /// its [Allotment] when it opens, and back when it ends. A sale gets its units even if the product
 /// is off sale.
-final class EventStock {
+final class SaleStock {
 
     /// The reason in the ledger if the end of a sale has overtaken the command with the reason of
     /// staff.
@@ -31,7 +31,7 @@ final class EventStock {
     private final ReservationQueue queue;
     private final List<Movement> movements;
 
-    EventStock(
+    SaleStock(
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             Earmarks earmarks,
@@ -45,19 +45,19 @@ final class EventStock {
     }
 
     AllotmentReply earmark(EarmarkStock command) {
-        var before = earmarks.of(command.eventId());
+        var before = earmarks.of(command.saleId());
         boolean isNew = before == null || before.version() < command.version();
-        if (isNew && !allotments.has(command.eventId())) {
+        if (isNew && !allotments.has(command.saleId())) {
             replan(command);
         }
         return new StockEarmarked(
                 command.commandId(),
-                command.eventId(),
-                earmarked(command.eventId(), command.productId()));
+                command.saleId(),
+                earmarked(command.saleId(), command.productId()));
     }
 
     private void replan(EarmarkStock command) {
-        var before = earmarks.of(command.eventId());
+        var before = earmarks.of(command.saleId());
         var stock = stocks.get(command.productId());
         if (stock == null) {
             // The product is unknown. The earmark is emptied but kept with the new version, so that
@@ -65,7 +65,7 @@ final class EventStock {
             if (before != null) {
                 earmarks.put(
                         new Earmark(
-                                before.eventId(),
+                                before.saleId(),
                                 before.productId(),
                                 command.commandId(),
                                 command.version(),
@@ -78,7 +78,7 @@ final class EventStock {
         }
         boolean isSameProduct = before != null && before.productId().equals(command.productId());
         int wanted = before != null && isSameProduct ? before.wanted() : 0;
-        int had = earmarked(command.eventId(), command.productId());
+        int had = earmarked(command.saleId(), command.productId());
         int kept = command.quantity() < wanted ? Math.min(had, command.quantity()) : had;
         int taken = Math.clamp((long) command.quantity() - kept, 0, stock.unclaimed());
         if (taken > 0) {
@@ -86,7 +86,7 @@ final class EventStock {
         }
         earmarks.put(
                 new Earmark(
-                        command.eventId(),
+                        command.saleId(),
                         command.productId(),
                         command.commandId(),
                         command.version(),
@@ -106,9 +106,9 @@ final class EventStock {
         if (before != null && !before.growsBy(command)) {
             return before.answer(command, stock == null ? null : stock.title());
         }
-        var open = allotments.open(command.eventId());
+        var open = allotments.open(command.saleId());
         int has = open == null ? 0 : open.units().granted();
-        int earmarked = earmarked(command.eventId(), command.productId());
+        int earmarked = earmarked(command.saleId(), command.productId());
         int available = has + earmarked + (stock == null ? 0 : stock.unclaimed());
         if (stock == null || available < command.quantity()) {
             return allotments.refuse(command, available);
@@ -117,7 +117,7 @@ final class EventStock {
         if (needed > earmarked) {
             stock.hold(needed - earmarked);
         }
-        var earmark = earmarks.of(command.eventId());
+        var earmark = earmarks.of(command.saleId());
         if (earmark != null && earmark.productId().equals(command.productId())) {
             // This command may have overtaken the one that lowered the sale's quantity, so surplus
             // earmarked units are released here.
@@ -126,23 +126,23 @@ final class EventStock {
             earmarks.put(earmark.allotted(Math.min(needed, earmarked) + unwanted));
             release(command.productId(), unwanted);
         } else {
-            endEarmark(command.eventId());
+            endEarmark(command.saleId());
         }
         return open == null ? allotments.allot(command, stock) : allotments.grow(command, stock);
     }
 
     /// Has no effect on a sale that has ended.
     AllotmentReply reduce(ReduceAllotment command) {
-        shrink(command.eventId(), command.givenBack(), command.writtenOff(), command.reason());
-        var open = allotments.open(command.eventId());
+        shrink(command.saleId(), command.givenBack(), command.writtenOff(), command.reason());
+        var open = allotments.open(command.saleId());
         return new AllotmentReduced(
-                command.commandId(), command.eventId(), open == null ? 0 : open.units().givenUp());
+                command.commandId(), command.saleId(), open == null ? 0 : open.units().givenUp());
     }
 
     /// Raises the units that an open allotment has given up to these totals, as far as no order has
     /// them. Units are written off before the queue is served, so that no order gets them.
-    private void shrink(SaleId eventId, int givenBack, int writtenOff, @Nullable String reason) {
-        var open = allotments.open(eventId);
+    private void shrink(SaleId saleId, int givenBack, int writtenOff, @Nullable String reason) {
+        var open = allotments.open(saleId);
         if (open == null) {
             return;
         }
@@ -150,7 +150,7 @@ final class EventStock {
         int lost = Math.clamp((long) writtenOff - units.writtenOff(), 0, open.rest());
         int back = Math.clamp((long) givenBack - units.givenBack(), 0, open.rest() - lost);
         if (lost + back > 0) {
-            allotments.shrink(eventId, back, lost);
+            allotments.shrink(saleId, back, lost);
         }
         if (lost > 0) {
             StockBatch.loaded(stocks, units.productId()).writeOffHeld(lost);
@@ -159,7 +159,7 @@ final class EventStock {
                             units.productId(),
                             Movement.Kind.CORRECTED,
                             -lost,
-                            eventId + "/written-off/" + (units.writtenOff() + lost),
+                            saleId + "/written-off/" + (units.writtenOff() + lost),
                             Objects.requireNonNullElse(reason, WRITTEN_OFF)));
         }
         release(units.productId(), back);
@@ -167,11 +167,11 @@ final class EventStock {
 
     AllotmentReply takeBack(ReturnAllotment command) {
         if (command.writtenOff() != null) {
-            shrink(command.eventId(), 0, command.writtenOff(), null);
+            shrink(command.saleId(), 0, command.writtenOff(), null);
         }
-        var open = allotments.open(command.eventId());
+        var open = allotments.open(command.saleId());
         var reply = allotments.close(command);
-        endEarmark(command.eventId());
+        endEarmark(command.saleId());
         var transferTo = command.heir();
         if (open != null) {
             passOn(open.units().productId(), open.rest(), transferTo);
@@ -179,7 +179,7 @@ final class EventStock {
         return transferTo == null
                 ? reply
                 : new AllotmentReturned(
-                        reply.commandId(), reply.eventId(), reply.quantity(), unitsOf(transferTo));
+                        reply.commandId(), reply.saleId(), reply.quantity(), unitsOf(transferTo));
     }
 
     /// Transfers the rest of an allotment to another sale, or releases it if no sale can take it.
@@ -195,23 +195,23 @@ final class EventStock {
         keep(transferTo, stock, units);
     }
 
-    private int unitsOf(SaleId eventId) {
-        var open = allotments.open(eventId);
-        var earmark = earmarks.of(eventId);
+    private int unitsOf(SaleId saleId) {
+        var open = allotments.open(saleId);
+        var earmark = earmarks.of(saleId);
         return (open == null ? 0 : open.units().granted())
                 + (earmark == null ? 0 : earmark.units());
     }
 
     /// Sets free units aside for a planned or open sale, ahead of the queue and of other sales.
-    void keep(SaleId eventId, Stock stock, int units) {
-        var earmark = earmarks.of(eventId);
+    void keep(SaleId saleId, Stock stock, int units) {
+        var earmark = earmarks.of(saleId);
         stock.holdForQueue(units);
         earmarks.add(
                 earmark == null
                         ? new Earmark(
-                                eventId,
+                                saleId,
                                 stock.productId(),
-                                new CommandId(eventId + "/receipt"),
+                                new CommandId(saleId + "/receipt"),
                                 0,
                                 0,
                                 0,
@@ -221,23 +221,23 @@ final class EventStock {
     }
 
     /// Whether the sale is planned or open, and sells this product.
-    boolean sells(SaleId eventId, ProductId productId) {
-        var earmark = earmarks.of(eventId);
-        var open = allotments.open(eventId);
+    boolean sells(SaleId saleId, ProductId productId) {
+        var earmark = earmarks.of(saleId);
+        var open = allotments.open(saleId);
         return open == null
                 ? earmark != null && earmark.wanted() > 0 && earmark.productId().equals(productId)
                 : open.units().productId().equals(productId);
     }
 
-    private int earmarked(SaleId eventId, ProductId productId) {
-        var earmark = earmarks.of(eventId);
+    private int earmarked(SaleId saleId, ProductId productId) {
+        var earmark = earmarks.of(saleId);
         return earmark != null && earmark.productId().equals(productId) ? earmark.units() : 0;
     }
 
-    private void endEarmark(SaleId eventId) {
-        var earmark = earmarks.of(eventId);
+    private void endEarmark(SaleId saleId) {
+        var earmark = earmarks.of(saleId);
         if (earmark != null) {
-            earmarks.remove(eventId);
+            earmarks.remove(saleId);
             release(earmark.productId(), earmark.units());
         }
     }
