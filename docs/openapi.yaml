@@ -1879,10 +1879,12 @@ paths:
           format: uuid
       - in: query
         name: topic
+        required: false
         schema:
           type: string
       - in: query
         name: status
+        required: false
         schema:
           type: string
           enum:
@@ -1891,6 +1893,7 @@ paths:
           - DISCARDED
       - in: query
         name: q
+        required: false
         schema:
           type: string
       responses:
@@ -1919,6 +1922,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Discard"
+        required: true
       responses:
         "200":
           content:

@@ -4105,7 +4105,7 @@ export interface operations {
                 id: string;
             };
         };
-        requestBody?: {
+        requestBody: {
             content: {
                 "application/json": components["schemas"]["Discard"];
             };
