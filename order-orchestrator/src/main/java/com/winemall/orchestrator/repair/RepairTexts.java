@@ -20,8 +20,8 @@ final class RepairTexts {
     static final LocalizedText KEEP_INSTEAD_OF_LATER = TEXTS.inAllLanguages("keepInsteadOfLater");
     static final LocalizedText END = TEXTS.inAllLanguages("end");
 
-    static final String APOLOGY = forCustomer("apology");
-    static final String APOLOGY_TO_LATER_BUYER = forCustomer("apologyToLaterBuyer");
+    static final String APOLOGY = TEXTS.forUnknownReader("apology");
+    static final String APOLOGY_TO_LATER_BUYER = TEXTS.forUnknownReader("apologyToLaterBuyer");
 
     static final Step PAYMENT_ACCEPTED = Step.of(TEXTS.inAllLanguages("paymentAccepted"));
     static final Step REFUND_RECORDED = Step.of(TEXTS.inAllLanguages("refundRecorded"));
@@ -51,11 +51,6 @@ final class RepairTexts {
 
     static Step displaced(OrderId later) {
         return Step.of(TEXTS.inAllLanguages("displaced", later.number()));
-    }
-
-    /// A cancellation has one message, and this service does not know the customer's language.
-    private static String forCustomer(String key) {
-        return TEXTS.get(Language.ENGLISH, key) + " / " + TEXTS.get(Languages.DEFAULT, key);
     }
 
     private static Step ofUnits(KnownOrder order, List<OrderLine> units, String key) {
