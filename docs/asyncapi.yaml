@@ -4476,7 +4476,7 @@ components:
           - version
           - couponCode
           - campaignName
-          - fromLine
+          - fromQueue
           - validUntil
           - at
         properties:
@@ -4491,7 +4491,7 @@ components:
             $ref: "#/components/schemas/CouponCode"
           campaignName:
             type: string
-          fromLine:
+          fromQueue:
             type: boolean
           validUntil:
             type: string
@@ -4514,7 +4514,7 @@ components:
             version: 2
             couponCode: K7QW-3MXP-9TRE
             campaignName: 봄맞이 할인
-            fromLine: true
+            fromQueue: true
             validUntil: "2026-01-02T03:30:00Z"
             at: "2026-01-02T03:04:05.006007Z"
     CouponQueued:
@@ -4643,7 +4643,7 @@ components:
           - commandId
           - orderId
           - lines
-          - fromLine
+          - fromQueue
           - heldUntil
         properties:
           commandId:
@@ -4654,7 +4654,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-          fromLine:
+          fromQueue:
             type: boolean
             description: whether the order was queued for stock
           heldUntil:
@@ -4682,7 +4682,7 @@ components:
                 name: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
-            fromLine: true
+            fromQueue: true
             heldUntil: "2026-01-02T03:30:00Z"
     StockRejected:
       name: StockRejected

@@ -8,7 +8,7 @@ create table pool (
     -- The units of the places that are ADMITTED or SOLD.
     taken bigint not null default 0,
     per_person integer not null,
-    has_line boolean not null,
+    has_queue boolean not null,
     -- The arrivals that the waiting room lets in each second; 0 if there is no waiting room.
     rate integer not null,
     opens_at timestamptz not null,
@@ -35,7 +35,7 @@ create table place (
     quantity integer not null,
     state text not null,
     number bigint,
-    from_line boolean not null,
+    from_queue boolean not null,
     arrived_at timestamptz not null,
     admitted_at timestamptz,
     ended_at timestamptz,

@@ -335,7 +335,7 @@ class ClaimIT {
                                                         && event.campaignId().equals(campaign))
                                 .stream()
                                 .map(CouponAssigned.class::cast)
-                                .filter(CouponAssigned::fromLine)
+                                .filter(CouponAssigned::fromQueue)
                                 .collect(
                                         Collectors.toMap(
                                                 CouponAssigned::customerId,

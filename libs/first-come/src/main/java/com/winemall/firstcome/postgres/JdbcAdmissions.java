@@ -70,10 +70,10 @@ public class JdbcAdmissions {
         jdbc.sql(
                         """
                         insert into place (pool_id, ticket, person, reference, request, quantity,
-                            state, number, from_line, arrived_at, admitted_at, ended_at, code,
+                            state, number, from_queue, arrived_at, admitted_at, ended_at, code,
                             untold_epoch, up_to)
                         select pool_id, ticket, person, reference, request, quantity, state,
-                            number, from_line, arrived_at, admitted_at,
+                            number, from_queue, arrived_at, admitted_at,
                             case when state in ('LEFT', 'REFUSED') then :now::timestamptz end,
                             code,
                             case when state = 'REFUSED'
@@ -84,10 +84,10 @@ public class JdbcAdmissions {
                             :requests, :quantities, :states, :numbers::bigint[], :fromQueue,
                             :arrived::timestamptz[], :admitted::timestamptz[], :codes, :upTo)
                             as written (pool_id, ticket, person, reference, request, quantity,
-                                state, number, from_line, arrived_at, admitted_at, code, up_to)
+                                state, number, from_queue, arrived_at, admitted_at, code, up_to)
                         on conflict (pool_id, ticket) do update
                         set state = excluded.state, number = excluded.number,
-                            from_line = excluded.from_line, admitted_at = excluded.admitted_at,
+                            from_queue = excluded.from_queue, admitted_at = excluded.admitted_at,
                             ended_at = excluded.ended_at, code = excluded.code,
                             untold_epoch = excluded.untold_epoch, quantity = excluded.quantity
                         """)

@@ -27,7 +27,7 @@ public class JdbcPools {
 
     private static final String COLUMNS =
             """
-            select pool_id, quantity, taken, per_person, has_line, rate, opens_at, closes_at, state,
+            select pool_id, quantity, taken, per_person, has_queue, rate, opens_at, closes_at, state,
                    pause_reason, epoch
             from pool
             """;
@@ -41,7 +41,7 @@ public class JdbcPools {
     public void insert(PoolTerms terms) {
         jdbc.sql(
                         """
-                        insert into pool (pool_id, quantity, per_person, has_line, rate, opens_at, closes_at)
+                        insert into pool (pool_id, quantity, per_person, has_queue, rate, opens_at, closes_at)
                         values (:id, :quantity, :perPerson, :line, :rate, :opensAt, :closesAt)
                         on conflict (pool_id) do nothing
                         """)
@@ -269,7 +269,7 @@ public class JdbcPools {
                 row.getLong("quantity"),
                 row.getLong("taken"),
                 row.getInt("per_person"),
-                row.getBoolean("has_line"),
+                row.getBoolean("has_queue"),
                 row.getInt("rate"),
                 instant(row, "opens_at"),
                 instantOrNull(row, "closes_at"),
