@@ -42,11 +42,11 @@ class SettingsIT {
                 "/shop-pictures/" + LOGO,
                 _ -> Mono.just(Map.of("type", "image/png", "content", "bG9nbw==")));
         ORDERS.script(
-                "/shop-texts/TERMS/2026-12-20.1", _ -> Mono.just(new LocalizedText("하나", "One")));
+                "/shop-texts/TERMS/2026-12-20.1", _ -> Mono.just(LocalizedText.of("One", "하나")));
         assertThat(client.get(Look.PICTURES + LOGO).body()).isEqualTo("logo");
         var terms =
                 new LegalText(
-                        "2026-12-20.2", List.of("2026-12-20.1"), new LocalizedText("둘", "Two"));
+                        "2026-12-20.2", List.of("2026-12-20.1"), LocalizedText.of("Two", "둘"));
 
         ORDERS.stop();
         try {

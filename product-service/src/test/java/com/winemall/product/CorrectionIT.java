@@ -135,7 +135,7 @@ class CorrectionIT {
         fields.putAll(Map.of("bottleMl", bottleMl, "packSize", packSize));
         fields.put("vintage", vintage);
 
-        assertThat(titleInShopAndOrder(fields)).isEqualTo(new LocalizedText(title, title));
+        assertThat(titleInShopAndOrder(fields)).isEqualTo(LocalizedText.of(title, title));
     }
 
     @ParameterizedTest

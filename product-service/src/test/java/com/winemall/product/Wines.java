@@ -126,7 +126,7 @@ final class Wines {
 
     LocalizedText title(ProductId wine) {
         var shown = get(wine);
-        return new LocalizedText(shown.get("titleKo").asString(), shown.get("title").asString());
+        return LocalizedText.of(shown.get("title").asString(), shown.get("titleKo").asString());
     }
 
     Stock stock(ProductId wine) {

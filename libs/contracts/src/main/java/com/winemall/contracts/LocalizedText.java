@@ -26,10 +26,6 @@ public final class LocalizedText {
         this.byLanguage = Map.copyOf(byLanguage);
     }
 
-    public LocalizedText(String ko, String en) {
-        this(Map.of(ENGLISH, en, KOREAN, ko));
-    }
-
     public static LocalizedText of(String english) {
         return new LocalizedText(Map.of(ENGLISH, english));
     }

@@ -133,7 +133,7 @@ final class Samples {
                     new PricedLine(MARGAUX, LocalizedText.of(MARGAUX_NAME), 450_000, 2),
                     new PricedLine(CHABLIS, LocalizedText.of("Chablis \"Les Clos\""), 89_000, 1));
     private static final LocalizedText TITLE =
-            new LocalizedText(MARGAUX_NAME, "Château Margaux 2015");
+            LocalizedText.of("Château Margaux 2015", MARGAUX_NAME);
     private static final Shortage ONE_LEFT =
             new Shortage(MARGAUX, LocalizedText.of(MARGAUX_NAME), 2, 1);
     private static final Shortage NO_SUCH_WINE = new Shortage(CHABLIS, null, 1, 0);
@@ -238,8 +238,8 @@ final class Samples {
                         new Purchase(
                                 PRICED_LINES,
                                 50_000,
-                                new LocalizedText("와인몰 서울", "WineMall Seoul"),
-                                new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
+                                LocalizedText.of("WineMall Seoul", "와인몰 서울"),
+                                LocalizedText.of("1 Sejong-daero, Seoul", "서울시 중구 세종대로 1"),
                                 false,
                                 "2026-01-01",
                                 null,
@@ -370,9 +370,9 @@ final class Samples {
                         6,
                         CUSTOMER,
                         "012345",
-                        new LocalizedText("와인몰 서울", "WineMall Seoul"),
-                        new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
-                        new LocalizedText("매일 10시부터 20시까지", "daily from 10 to 20"),
+                        LocalizedText.of("WineMall Seoul", "와인몰 서울"),
+                        LocalizedText.of("1 Sejong-daero, Seoul", "서울시 중구 세종대로 1"),
+                        LocalizedText.of("daily from 10 to 20", "매일 10시부터 20시까지"),
                         AT,
                         AT,
                         false));
@@ -821,9 +821,9 @@ final class Samples {
                         6,
                         CUSTOMER,
                         "012345",
-                        new LocalizedText("와인몰 서울", "WineMall Seoul"),
-                        new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
-                        new LocalizedText("매일 10시부터 20시까지", "daily from 10 to 20"),
+                        LocalizedText.of("WineMall Seoul", "와인몰 서울"),
+                        LocalizedText.of("1 Sejong-daero, Seoul", "서울시 중구 세종대로 1"),
+                        LocalizedText.of("daily from 10 to 20", "매일 10시부터 20시까지"),
                         AT,
                         AT,
                         true));
@@ -838,8 +838,8 @@ final class Samples {
                         new Purchase(
                                 PRICED_LINES,
                                 50_000,
-                                new LocalizedText("와인몰 서울", "WineMall Seoul"),
-                                new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
+                                LocalizedText.of("WineMall Seoul", "와인몰 서울"),
+                                LocalizedText.of("1 Sejong-daero, Seoul", "서울시 중구 세종대로 1"),
                                 false,
                                 "2026-01-01",
                                 null,

@@ -72,6 +72,6 @@ class OpeningGapTest {
     }
 
     private static LegalText text(String ko, String en) {
-        return new LegalText("2026-12-27.1", List.of(), new LocalizedText(ko, en));
+        return new LegalText("2026-12-27.1", List.of(), LocalizedText.of(en, ko));
     }
 }

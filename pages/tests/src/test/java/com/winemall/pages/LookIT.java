@@ -40,8 +40,8 @@ class LookIT {
                     "Léon & Fils",
                     "logo.png",
                     "#ffd700",
-                    new LocalizedText(
-                            "부르고뉴의 작은 도멘을 소개합니다.", "Small growers from Burgundy.\nSince 1921."),
+                    LocalizedText.of(
+                            "Small growers from Burgundy.\nSince 1921.", "부르고뉴의 작은 도멘을 소개합니다."),
                     "cellar.png");
 
     private final FakeShop shop;

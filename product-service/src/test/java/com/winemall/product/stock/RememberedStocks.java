@@ -23,7 +23,7 @@ final class RememberedStocks {
 
     static final String NAME = "A wine";
     static final String NAME_KO = "와인";
-    static final LocalizedText TITLE = new LocalizedText(NAME_KO, NAME);
+    static final LocalizedText TITLE = LocalizedText.of(NAME, NAME_KO);
     static final long PRICE = 30_000;
 
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();

@@ -92,7 +92,7 @@ final class World {
     private static final long CHARGE_MIN = 100;
     private static final long DELIVERY_COST = 3_000;
     private static final long DELIVERY_FREE_FROM = 3 * PRICE;
-    private static final LocalizedText SEOUL = new LocalizedText("서울", "Seoul");
+    private static final LocalizedText SEOUL = LocalizedText.of("Seoul", "서울");
     static final Store STORE =
             new Store(new StoreId(new UUID(0, 3)), SEOUL, SEOUL, SEOUL, "104-81-00000");
     static final Fulfilment TO_ADDRESS =

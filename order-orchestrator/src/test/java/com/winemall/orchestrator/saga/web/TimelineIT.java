@@ -711,9 +711,9 @@ class TimelineIT {
                 version,
                 order.customerId(),
                 "012345",
-                new LocalizedText("와인몰 서울", "WineMall Seoul"),
-                new LocalizedText("서울", "Seoul"),
-                new LocalizedText("매일 10-20시", "daily 10-20"),
+                LocalizedText.of("WineMall Seoul", "와인몰 서울"),
+                LocalizedText.of("Seoul", "서울"),
+                LocalizedText.of("daily 10-20", "매일 10-20시"),
                 collectBy,
                 clock.instant(),
                 false);

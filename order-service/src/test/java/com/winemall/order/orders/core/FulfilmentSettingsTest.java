@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class FulfilmentSettingsTest {
 
-    private static final LocalizedText TEXT = new LocalizedText("서울", "Seoul");
+    private static final LocalizedText TEXT = LocalizedText.of("Seoul", "서울");
     private static final Store STORE =
             new Store(new StoreId(new UUID(1, 1)), TEXT, TEXT, TEXT, "104-81-00000");
 

@@ -73,7 +73,7 @@ public final class StoredOrder {
             new Order.Cancellation(CancelReason.OPERATOR, "broken");
     static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
     static final Shipment PARCEL = new Shipment("Vine Post", "1");
-    static final LocalizedText SEOUL = new LocalizedText("서울", "Seoul");
+    static final LocalizedText SEOUL = LocalizedText.of("Seoul", "서울");
     static final Store STORE =
             new Store(new StoreId(new UUID(1, 1)), SEOUL, SEOUL, SEOUL, "104-81-00000");
     static final Fulfilment TO_ADDRESS =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class NewFulfilmentTest {
 
-    private static final LocalizedText TEXT = new LocalizedText("서울", "Seoul");
+    private static final LocalizedText TEXT = LocalizedText.of("Seoul", "서울");
     private static final List<Store> STORES =
             List.of(new Store(new StoreId(new UUID(1, 1)), TEXT, TEXT, TEXT, "1"));
 

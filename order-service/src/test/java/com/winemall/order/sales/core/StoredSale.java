@@ -50,7 +50,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     static final ProductId WINE = new ProductId(new UUID(2, 1));
     static final CustomerId KIM = new CustomerId(new UUID(3, 1));
     static final CustomerId LEE = new CustomerId(new UUID(3, 2));
-    static final LocalizedText TITLE = new LocalizedText("가야 바르바레스코 2019", "Gaja Barbaresco 2019");
+    static final LocalizedText TITLE = LocalizedText.of("Gaja Barbaresco 2019", "가야 바르바레스코 2019");
     static final String STAFF = "merchant";
 
     private static final Duration A_WHILE = Duration.ofSeconds(5);
