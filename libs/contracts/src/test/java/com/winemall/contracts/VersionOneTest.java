@@ -17,8 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// During a rolling update old and new instances exchange messages, and old messages remain in
-/// Kafka and in outboxes. The files in `version-1` are frozen from version 1.0.0 on: an incompatible change needs a
-/// directory `version-2` next to it.
+/// Kafka and in outboxes. The files in `version-1` are frozen from version 1.0.0 on: an
+/// incompatible change needs a directory `version-2` next to it.
 class VersionOneTest {
 
     private static final Path FROZEN = Path.of("src/test/resources/version-1");

@@ -73,7 +73,7 @@ record SagaView(
                 log == null ? null : log.stream().map(LogView::of).toList());
     }
 
-    /// @param name absent until stock is reserved
+    /// @param title absent until stock is reserved
     /// @param left how much of the quantity remains; absent unless bottles of the order were
     ///   cancelled or refunded
     @Schema(name = "SagaLine")
