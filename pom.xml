@@ -76,6 +76,7 @@
     <!-- the pages -->
     <luxon.version>3.7.2</luxon.version>
     <marked.version>18.1.3</marked.version>
+    <icu4j.version>79.1</icu4j.version>
     <preact.version>10.28.0</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <esbuild-java-native-deps.version>2.1.2</esbuild-java-native-deps.version>

@@ -19,6 +19,18 @@
   </properties>
 
   <dependencies>
+    <!-- MessageCompiler runs with these two. -->
+    <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+      <version>${icu4j.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Bundled, not shipped. versions.test.js compares them with package.json. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -81,6 +93,24 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>${maven-antrun-plugin.version}</version>
         <executions>
+          <execution>
+            <id>messages</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <target>
+                <exec executable="${java.home}/bin/java" failonerror="true">
+                  <arg line="-XX:TieredStopAtLevel=1 -classpath"/>
+                  <arg pathref="maven.compile.classpath"/>
+                  <arg file="src/main/build/MessageCompiler.java"/>
+                  <arg file="src/main/web/messages"/>
+                  <arg file="${project.build.directory}/messages"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>bundle-pages</id>
             <goals>

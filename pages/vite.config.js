@@ -1,4 +1,5 @@
 /** Vite serves `npm run dev` and `npm test`. The pages that are shipped are bundled by `pom.xml`. */
+import { spawnSync } from "node:child_process";
 import { defineConfig } from "vitest/config";
 
 const MALL = process.env.MALL_URL ?? "http://localhost:8080";
@@ -46,6 +47,14 @@ export default defineConfig({
         middlewares.use((request, response, next) =>
           serveDocument(request, response, next).catch(next),
         );
+      },
+    },
+    {
+      name: "message-files",
+      // Vite then notices the compiled modules. Maven prints what is wrong with a message.
+      watchChange(file) {
+        if (/\/messages\/.+\.json$/.test(file))
+          spawnSync("npm run messages", { shell: true, stdio: "inherit" });
       },
     },
     {

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { apiPath } from "./apiPath";
-import { delivery as text } from "../messages/delivery";
+import { delivery as text } from "../messages/later";
 import { countryName, placeIn } from "./address";
 import { AddressSearch } from "./AddressSearch";
 import type { Api, Fulfilment } from "./api";
@@ -201,7 +201,7 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
         defaultValue={note}
       />
       <datalist id={`${id}-notes`}>
-        {text.notes.map((it) => (
+        {Object.values(text.notes).map((it) => (
           <option value={it} />
         ))}
       </datalist>

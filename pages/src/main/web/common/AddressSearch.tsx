@@ -1,7 +1,6 @@
 import { useId, useRef, useState } from "preact/hooks";
-import { delivery as text } from "../messages/delivery";
+import { delivery as text } from "../messages/later";
 import type { Api } from "./api";
-import { language } from "./language";
 import { call } from "./session";
 import { useAction } from "./useAction";
 
@@ -50,7 +49,11 @@ export function AddressSearch({ onFound }: { onFound: (address: Api["FoundAddres
             ? text.tooVague
             : text.noSearch
           : found
-            ? text.found(found.addresses.length, found.total)
+            ? text.found({
+                shown: found.addresses.length,
+                total: found.total,
+                hasMore: found.total > found.addresses.length,
+              })
             : text.searchHint}
       </p>
       {found?.addresses.map((address) => (
@@ -63,7 +66,9 @@ export function AddressSearch({ onFound }: { onFound: (address: Api["FoundAddres
           }}
         >
           <b>{address.postalCode}</b> {address.line1}{" "}
-          <small class="soft">{language === "ko" ? address.landLot : address.latin}</small>
+          <small class="soft">
+            {text.otherSpelling({ landLot: address.landLot ?? "", latin: address.latin ?? "" })}
+          </small>
         </button>
       ))}
     </div>

@@ -1,7 +1,7 @@
 import type { Fields } from "./Field";
 import { apiPath } from "./apiPath";
 import { messages } from "../messages";
-import { delivery as text } from "../messages/delivery";
+import { delivery as text } from "../messages/later";
 import { AddressFields } from "./AddressFields";
 import type { Address, Order } from "./api";
 import { Change } from "./Change";

@@ -33,7 +33,7 @@ export function Countdown({ seconds, late = false }: { seconds: number; late?: b
       {days > 0 && (
         <>
           {days}
-          <small>{messages.days(days)}</small>
+          <small>{messages.days({ count: days })}</small>
         </>
       )}
       {seconds >= 3600 && `${two((seconds / 3600) % 24)}:`}

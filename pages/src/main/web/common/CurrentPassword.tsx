@@ -1,4 +1,4 @@
-import { accountTexts } from "../messages/account";
+import { accountTexts } from "../messages/later";
 import { Field } from "./Field";
 
 export const CurrentPassword = ({ name }: { name: string }) => (

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { apiPath } from "./apiPath";
 import { messages } from "../messages";
-import { choiceTexts as text } from "../messages/shelf";
+import { choiceTexts as text } from "../messages/later";
 import { choiceLabel, FACETS, type ChoicesProps } from "./FacetFilters";
 import { Failure } from "./Failure";
 import { number } from "./format";
-import { language } from "./language";
+import { localized } from "./language";
 import { useLoaded } from "./useLoaded";
 
 const FIRST = 20;
@@ -72,10 +72,10 @@ export function FacetChoices({ facet, search, choose }: ChoicesProps) {
           <li key={choice.en}>
             <button
               type="button"
-              aria-current={chosen === choice.en || chosen === choice.ko}
-              onClick={() => choose(choice[language])}
+              aria-current={Object.values<unknown>(choice).includes(chosen)}
+              onClick={() => choose(localized(choice))}
             >
-              {choiceLabel(facet, choice[language])}{" "}
+              {choiceLabel(facet, localized(choice))}{" "}
               <span class="soft">{number(choice.wines)}</span>
             </button>
           </li>
@@ -84,7 +84,7 @@ export function FacetChoices({ facet, search, choose }: ChoicesProps) {
       {data?.total === 0 && <p role="status">{text.none}</p>}
       {data && data.total > data.content.length && (
         <p class="soft">
-          {text.some(data.content.length, data.total)}{" "}
+          {text.some({ shown: data.content.length, total: data.total })}{" "}
           {size < MAX && (
             <button
               class="link"

@@ -1,21 +1,25 @@
-import { messages } from "../messages";
+import { day, time } from "./format";
+import { fill, messages, type Message } from "../messages";
 import type { Problem } from "./session";
 import { adultCheck } from "./member";
 import { ResendLink } from "./ResendLink";
+import { shop } from "./shop";
 
 /** Shows an error message that also tells the user what to do next. */
 export function Failure({ of: problem }: { of: Problem | undefined }) {
   if (!problem) return null;
-  const known: Record<string, string> = messages.problems;
+  const known: Record<string, Message<{ country: string; code: string }>> = messages.problems;
   return (
     <p class="notice danger" role="alert">
-      {known[problem.code] ?? messages.problem(problem.code)}{" "}
+      {fill(known[problem.code] ?? messages.problem, { country: shop.country, code: problem.code })}{" "}
       {problem.code === "LOGIN_LOCKED" &&
         problem.retryAfter &&
-        messages.retry.after(problem.retryAfter)}
+        (problem.retryAfter < 60
+          ? messages.retry.after.seconds({ seconds: problem.retryAfter })
+          : messages.retry.after.minutes({ minutes: Math.ceil(problem.retryAfter / 60) }))}
       {["ORDERING_PAUSED", "SHOP_CLOSED"].includes(problem.code) &&
         problem.until &&
-        messages.retry.from(problem.until)}
+        messages.retry.from({ time: time(problem.until), day: day(problem.until) })}
       {problem.code === "EMAIL_NOT_CONFIRMED" && <ResendLink />}
       {problem.code === "ADULT_CHECK_REQUIRED" && (
         <a href={adultCheck()}>{messages.adultCheck.title}</a>

@@ -2,7 +2,8 @@ import type { ComponentChildren } from "preact";
 import { messages } from "../messages";
 import { Announcements } from "./announce";
 import { Brand } from "./Brand";
-import { language, speak } from "./language";
+import { language, languages, ownNames, speak } from "./language";
+import { LanguageOptions } from "./LanguageOptions";
 import { shop } from "./shop";
 
 type Props = {
@@ -15,7 +16,6 @@ type Props = {
 
 /** The header and footer of all pages. */
 export function Frame({ home, menu, end, children }: Props) {
-  const other = language === "ko" ? "en" : "ko";
   return (
     <>
       <a class="skip" href="#main">
@@ -28,17 +28,7 @@ export function Frame({ home, menu, end, children }: Props) {
           </a>
           {menu}
           <div class="row push">
-            <button
-              class="link"
-              type="button"
-              lang={other}
-              onClick={() => {
-                speak(other);
-                location.reload();
-              }}
-            >
-              {other === "en" ? "English" : "한국어"}
-            </button>
+            <LanguageSwitch />
             {end}
           </div>
         </div>
@@ -51,5 +41,28 @@ export function Frame({ home, menu, end, children }: Props) {
       {children}
       <Announcements />
     </>
+  );
+}
+
+function switchTo(next: string) {
+  speak(next);
+  location.reload();
+}
+
+/** A button for the other language, or a list if there are several. */
+function LanguageSwitch() {
+  const [other, third] = languages.filter((it) => it !== language);
+  if (!other) return null;
+  return third ? (
+    <select
+      aria-label={messages.layout.language}
+      onChange={({ currentTarget }) => switchTo(currentTarget.value)}
+    >
+      <LanguageOptions chosen={language} />
+    </select>
+  ) : (
+    <button class="link" type="button" lang={other} onClick={() => switchTo(other)}>
+      {ownNames[other]}
+    </button>
   );
 }

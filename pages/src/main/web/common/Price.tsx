@@ -12,7 +12,10 @@ export function Price({
       {money(price)}
       {before && (
         <small class="soft">
-          {messages.wine.was(money(before), Math.floor(((before - price) * 100) / before))}
+          {messages.wine.was({
+            price: money(before),
+            percent: Math.floor(((before - price) * 100) / before),
+          })}
         </small>
       )}
     </p>

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Api } from "./api";
-import { accountTexts } from "../messages/account";
+import { accountTexts } from "../messages/later";
 import { Change } from "./Change";
 import { Field, type Fields } from "./Field";
 import { logOut } from "./member";

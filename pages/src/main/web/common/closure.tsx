@@ -1,6 +1,7 @@
+import { day, time } from "./format";
 import { messages } from "../messages";
 import type { Api } from "./api";
-import { language } from "./language";
+import { localized } from "./language";
 import { createStore } from "./store";
 import { useLoaded } from "./useLoaded";
 import { useEffect } from "preact/hooks";
@@ -24,8 +25,9 @@ export function ClosedNotice() {
   if (!closed || !closure) return null;
   return (
     <p class="notice warning" role="status">
-      <b>{messages.problems.SHOP_CLOSED}</b> {messages.retry.from(closure.until)}{" "}
-      {closure.message[language]}
+      <b>{messages.problems.SHOP_CLOSED}</b>{" "}
+      {messages.retry.from({ time: time(closure.until), day: day(closure.until) })}{" "}
+      {localized(closure.message)}
     </p>
   );
 }

@@ -1,3 +1,4 @@
+import { messages } from "../messages";
 import { now } from "./clock";
 import { language } from "./language";
 import { shop } from "./shop";
@@ -8,7 +9,8 @@ const timeZone = shop.zone;
 // The number of decimals comes from the shop, because browsers use their own for some currencies,
 // such as none for the forint.
 const { currency, currencyDigits: digits } = shop;
-const locale = { ko: "ko", en: "en-GB" }[language];
+/** English dates are written the British way, with the day first. */
+const locale = language === "en" ? "en-GB" : language;
 
 const dates = (options: Intl.DateTimeFormatOptions) => {
   // The format is created on first use, because that takes a phone several milliseconds and most
@@ -29,11 +31,8 @@ const inCurrency = new Intl.NumberFormat(locale, {
 });
 /** Amounts are whole numbers of the currency's smallest unit, such as won or cents. */
 export const isInWon = currency === "KRW";
-export const won = { ko: "원", en: "won" }[language];
 export const money = (amount: number) =>
-  isInWon
-    ? `${number(amount)}${language === "ko" ? "" : " "}${won}`
-    : inCurrency.format(amount / 10 ** digits);
+  isInWon ? messages.won.amount({ amount }) : inCurrency.format(amount / 10 ** digits);
 /** Formats an amount without its currency, for use beside other amounts. */
 export const amount = (of: number) =>
   (of / 10 ** digits).toLocaleString(locale, { minimumFractionDigits: digits });
@@ -94,9 +93,6 @@ export function secondsOf(iso: string) {
   return part("H") * 3_600 + part("M") * 60 + part("S");
 }
 
-const ordinals = new Intl.PluralRules(locale, { type: "ordinal" });
-const endings: Record<string, string> = { one: "st", two: "nd", few: "rd", other: "th" };
-/** Returns the ending of an ordinal number: st, nd, rd or th in English, and 번째 in Korean. */
-export const ordinalEnding = (place: number) =>
-  language === "ko" ? "번째" : endings[ordinals.select(place)]!;
-export const ordinal = (place: number) => number(place) + ordinalEnding(place);
+export const ordinal = (place: number) => messages.ordinal({ place });
+/** Returns what follows the digits of an ordinal number, such as the "nd" of "2nd". */
+export const ordinalEnding = (place: number) => ordinal(place).split(number(place))[1];

@@ -21,7 +21,7 @@ function pictureOf(wine: Wine, view?: "label") {
   return {
     class: "photo",
     loading: "lazy",
-    alt: messages.photoOf(titleOf(wine)),
+    alt: messages.photoOf({ wine: titleOf(wine) }),
     ...drawn,
     src: wine.photo,
     style: { aspectRatio: `${drawn.width} / ${drawn.height}` },

@@ -26,6 +26,3 @@ export const shop = JSON.parse(document.documentElement.dataset["shop"]!) as Sho
 for (const [name, value] of Object.entries(shop.colours ?? {})) {
   document.documentElement.style.setProperty(name, value);
 }
-
-/** Whether the seller is in Korea. Only then do the pages mention Korean rules. */
-export const isKorean = shop.country === "KR";

@@ -1,22 +1,23 @@
 import type { Wine } from "./api";
-import { language } from "./language";
-
-const inLanguage = <T>(text: T, korean: T | null | undefined) =>
-  language === "ko" ? (korean ?? text) : text;
+import { language, localized, translationOf, translations } from "./language";
 
 /** Returns the title that product-service builds from producer, name, vintage and size. */
-export const titleOf = (wine: Wine) => inLanguage(wine.title, wine.titleKo);
+export const titleOf = (wine: Wine) => translationOf(wine, "title") ?? wine.title;
 
 /** The title that the wine had when it was ordered. It is empty until the stock is reserved. */
-export const orderedTitleOf = (line: { name?: string; nameKo?: string }) =>
-  inLanguage(line.name, line.nameKo) ?? "";
+export const orderedTitleOf = (line: { name?: string; title?: { en: string } }) =>
+  line.title ? localized(line.title) : (translationOf(line, "name") ?? line.name ?? "");
 
-export const producerOf = (wine: Wine) => inLanguage(wine.producer, wine.producerKo);
-export const descriptionOf = (wine: Wine) =>
-  inLanguage(wine.description, wine.descriptionKo) ?? wine.descriptionKo;
+export const producerOf = (wine: Wine) => translationOf(wine, "producer") ?? wine.producer;
 
-export const tastingNoteOf = (wine: Wine) =>
-  inLanguage(wine.tastingNote, wine.tastingNoteKo) ?? wine.tastingNoteKo;
+/** The merchant may have written an optional text in neither the reader's language nor English. */
+const inAnyLanguage = (field: keyof Wine) => (wine: Wine) =>
+  [language, "en" as const, ...translations]
+    .map((it) => translationOf(wine, field, it))
+    .find(Boolean);
+
+export const descriptionOf = inAnyLanguage("description");
+export const tastingNoteOf = inAnyLanguage("tastingNote");
 
 /** Returns country, region, grapes, foods and critics in the reader's language. */
-export const termsOf = (wine: Wine) => wine.localized[language];
+export const termsOf = (wine: Wine) => localized(wine.localized);

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { Failure } from "../common/Failure";
 import { seconds, money } from "../common/format";
-import { language } from "../common/language";
+import { localized } from "../common/language";
 import { get } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
@@ -33,7 +33,11 @@ export function AuditPage() {
     (a, b) => Number(a.holds) - Number(b.holds),
   );
   const broken = checks.filter(({ holds }) => !holds).length;
-  const title = latest.data ? (broken ? text.broken(broken) : text.allHold) : text.areas.audit;
+  const title = latest.data
+    ? broken
+      ? text.broken({ rules: broken })
+      : text.allHold
+    : text.areas.audit;
   const check = (onlyChanges: boolean) =>
     run(async () => {
       setOwn(await get(onlyChanges ? apiPath("/api/audit", { onlyChanges: true }) : "/api/audit"));
@@ -67,7 +71,9 @@ export function AuditPage() {
       <FindingList checkedAt={latest.data?.ranAt} />
       <Section
         title={text.alwaysHolds}
-        aside={latest.data?.ranAt && <span>{text.checkedAt(seconds(latest.data.ranAt))}</span>}
+        aside={
+          latest.data?.ranAt && <span>{text.checkedAt({ at: seconds(latest.data.ranAt) })}</span>
+        }
       >
         {broken > 0 && <Runbook section="the-audit-does-not-hold" />}
         <Table label={text.alwaysHolds}>
@@ -79,7 +85,7 @@ export function AuditPage() {
                     {holds ? text.holds : text.isBroken}
                   </span>
                 </td>
-                <td>{title[language]}</td>
+                <td>{localized(title)}</td>
                 <td class={holds ? "soft" : ""} lang="en">
                   {detail}
                 </td>

@@ -124,7 +124,7 @@ function DiscountFields() {
 const IssueMore = ({ campaign, update }: ActionProps) => (
   <ConfirmButton
     label={text.issueMore}
-    title={text.issueTitle(campaign.name)}
+    title={text.issueTitle({ name: campaign.name })}
     keep={text.keep}
     action={async ({ quantity }) => {
       const more = Number(quantity);
@@ -143,7 +143,7 @@ const IssueMore = ({ campaign, update }: ActionProps) => (
 const Close = ({ campaign, update }: ActionProps) => (
   <ConfirmButton
     label={text.closeCampaign}
-    title={text.closeCampaignTitle(campaign.name)}
+    title={text.closeCampaignTitle({ name: campaign.name })}
     keep={text.keep}
     class="danger"
     action={async ({ reason, revoke }: Fields<"reason" | "revoke">) => {
@@ -158,13 +158,13 @@ const Close = ({ campaign, update }: ActionProps) => (
     }}
   >
     <ol class="preview">
-      <li>{text.notGivenOut(campaign.remaining)}</li>
-      {campaign.waiting > 0 && <li>{text.queueEnds(campaign.waiting)}</li>}
+      <li>{text.notGivenOut({ left: campaign.remaining })}</li>
+      {campaign.waiting > 0 && <li>{text.queueEnds({ waiting: campaign.waiting })}</li>}
       <li>{text.discountsStay}</li>
     </ol>
     <label class="check">
       <input type="checkbox" name="revoke" />
-      <span>{text.revoke(campaign.quantity - campaign.remaining)}</span>
+      <span>{text.revoke({ given: campaign.quantity - campaign.remaining })}</span>
     </label>
     <Reason />
   </ConfirmButton>

@@ -12,6 +12,14 @@ import { Runbook } from "./Runbook";
 import paths from "./paths.json";
 import { text } from "./text";
 
+/** What stops while the database of a service is in doubt. */
+const EFFECTS: Record<string, keyof typeof text.databases.effect> = {
+  "order-service": "selling",
+  "product-service": "selling",
+  "order-orchestrator": "selling",
+  "coupon-service": "coupons",
+};
+
 const PATH = "/api/databases";
 
 /**
@@ -41,8 +49,8 @@ export function useDatabaseFaults() {
   const databases = known.use();
   const rewinds = rewound(databases).length;
   return [
-    ...(rewinds > 0 ? [text.databases.rewound(rewinds)] : []),
-    ...differingClocks(databases).map(({ server }) => text.databases.clockDiffers(server)),
+    ...(rewinds > 0 ? [text.databases.rewound({ count: rewinds })] : []),
+    ...differingClocks(databases).map(({ server }) => text.databases.clockDiffers({ server })),
   ];
 }
 
@@ -71,8 +79,12 @@ export function DatabaseNotices() {
           <ul>
             {rewinds.map(({ service, lostAfter, noticedAt }) => (
               <li>
-                {text.databases.lost(service, moment(lostAfter), moment(noticedAt))}{" "}
-                {text.databases.effect(service)}
+                {text.databases.lost({
+                  service,
+                  after: moment(lostAfter),
+                  before: moment(noticedAt),
+                })}{" "}
+                {text.databases.effect[EFFECTS[service] ?? "none"]}
               </li>
             ))}
           </ul>
@@ -85,7 +97,11 @@ export function DatabaseNotices() {
               keep={text.databases.notYet}
               action={resolve}
             >
-              <p>{text.databases.resolveDetail(rewinds.map((it) => it.service).join(", "))}</p>
+              <p>
+                {text.databases.resolveDetail({
+                  services: rewinds.map((it) => it.service).join(", "),
+                })}
+              </p>
               <Reason />
             </ConfirmButton>
           </div>
@@ -96,12 +112,12 @@ export function DatabaseNotices() {
           <p role="status">
             {clocks
               .map(({ server, service, aheadMillis }) =>
-                text.databases.clock(
+                text.databases.clock({
                   server,
                   service,
-                  duration(Math.round(Math.abs(aheadMillis) / 1000)),
-                  aheadMillis > 0,
-                ),
+                  by: duration(Math.round(Math.abs(aheadMillis) / 1000)),
+                  isAhead: aheadMillis > 0,
+                }),
               )
               .join(" ")}{" "}
             {text.databases.clocksEffect}

@@ -129,7 +129,9 @@ function All({ search }: { search: Search }) {
       );
       if (isDone) done++;
       else failed++;
-      setResult(text.ofAll(number(done), number(failed), number(letters.length)));
+      setResult(
+        text.ofAll({ done: number(done), failed: number(failed), all: number(letters.length) }),
+      );
     }
   };
   return (

@@ -18,12 +18,12 @@ type Props = Record<"name" | "detail", string> & {
 export const DeleteButton = ({ name, path, detail, list }: Props) => (
   <ConfirmButton
     label={text.undo.delete}
-    title={text.undo.title(name)}
+    title={text.undo.title({ name })}
     keep={text.keep}
     action={async () => {
       await call("DELETE", path);
       forgetAnswers();
-      goWith(list, text.undo.done(name));
+      goWith(list, text.undo.done({ name }));
     }}
   >
     <p>{detail}</p>

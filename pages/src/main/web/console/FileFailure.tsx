@@ -9,7 +9,7 @@ export function FileFailure({ of: problem }: { of: Problem | undefined }) {
   if (fault) {
     return (
       <p class="notice danger" role="alert">
-        {fault} {problem?.fileRow && text.files.inRow(problem.fileRow)}
+        {fault} {problem?.fileRow && text.files.inRow({ row: problem.fileRow })}
       </p>
     );
   }

@@ -110,7 +110,7 @@ export function FileImport(props: Props) {
     <div class="stack">
       {fileField}
       <form class="stack file-import" onSubmit={submit}>
-        <p>{(preview.remembered ? words.remembered : words.guessed)(preview.rows)}</p>
+        <p>{(preview.remembered ? words.remembered : words.guessed)({ rows: preview.rows })}</p>
         <TitleRow of={preview} onChoose={(row) => void chooseTitles(row)} />
         <Columns
           of={preview}
@@ -218,7 +218,7 @@ function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: Colu
           </button>
         </div>
       )}
-      {leftOut.length > 0 && <p class="soft">{words.leftOut(leftOut)}</p>}
+      {leftOut.length > 0 && <p class="soft">{words.leftOut({ titles: leftOut.join(", ") })}</p>}
     </>
   );
 }

@@ -4,7 +4,7 @@ import { apiPath, atVersion } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
 import { deadline, money } from "../common/format";
-import { language } from "../common/language";
+import { localized } from "../common/language";
 import { call, get } from "../common/session";
 import { useAction } from "../common/useAction";
 import type { Finding, OfferedRepairs } from "./api";
@@ -24,17 +24,17 @@ const columns: Column<Finding>[] = [
     cell: ({ title, detail, acknowledgement, repair }) => (
       <>
         <strong lang="en">{detail}</strong>
-        <p class="soft">{title[language]}</p>
+        <p class="soft">{localized(title)}</p>
         {acknowledgement && (
           <p>
-            {text.acknowledgedBy(
-              nameOf(acknowledgement.by),
-              deadline(acknowledgement.at),
-              acknowledgement.reason,
-            )}
+            {text.acknowledgedBy({
+              by: nameOf(acknowledgement.by),
+              at: deadline(acknowledgement.at),
+              reason: acknowledgement.reason,
+            })}
           </p>
         )}
-        {repair && <p>{text.repairedBy(nameOf(repair.by), deadline(repair.at))}</p>}
+        {repair && <p>{text.repairedBy({ by: nameOf(repair.by), at: deadline(repair.at) })}</p>}
       </>
     ),
   },
@@ -126,21 +126,23 @@ function Repair({ finding, update }: Props) {
                   checked={at === index}
                   onChange={() => choose(at)}
                 />
-                <span>{title[language]}</span>
+                <span>{localized(title)}</span>
               </label>
             ))}
           </fieldset>
           <ol class="preview">
             {chosen.steps.map((step) => (
               <li>
-                {step.text[language]} {!!step.amount && <strong>{money(step.amount)}</strong>}
+                {localized(step.text)} {!!step.amount && <strong>{money(step.amount)}</strong>}
               </li>
             ))}
           </ol>
         </>
       )}
       {!!offered?.unavailable.length && (
-        <p class="notice warning">{text.repairsMissing(offered.unavailable.join(", "))}</p>
+        <p class="notice warning">
+          {text.repairsMissing({ services: offered.unavailable.join(", ") })}
+        </p>
       )}
       <Failure of={problem} />
     </ConfirmButton>

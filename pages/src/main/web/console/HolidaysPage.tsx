@@ -5,8 +5,9 @@ import { holidays } from "../common/closure";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
+import { byLanguage, textOf } from "./textOf";
 import { instantOf, minuteOf } from "./typedTime";
-import { language } from "../common/language";
+import { language, languages, localized, type ByLanguage } from "../common/language";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
@@ -39,12 +40,12 @@ export function HolidaysPage() {
       <Section title={closed ? text.shopClosed : text.shopOpen} span={6}>
         <p role="status">
           {closure
-            ? text.closedBetween(deadline(closure.from), deadline(closure.until))
+            ? text.closedBetween({ from: deadline(closure.from), until: deadline(closure.until) })
             : text.noHolidays}
         </p>
         {closure && (
           <>
-            <p class="notice">{closure.message[language]}</p>
+            <p class="notice">{localized(closure.message)}</p>
             <Releases during={closure} />
             <div class="row">
               <button class="button primary" aria-disabled={isBusy} onClick={() => void run(open)}>
@@ -65,13 +66,15 @@ export function HolidaysPage() {
 function HolidaysForm({ closure }: { closure: Closure | undefined }) {
   const { isBusy, problem, run } = useAction();
   const today = dayOf(now());
+  const message: ByLanguage = closure?.message ?? {};
   const submit = (event: SubmitEvent) => {
-    const { first, last, ko, en } = fieldsOf<"first" | "last" | "ko" | "en">(event);
+    const fields = fieldsOf<"first" | "last">(event);
+    const { first, last } = fields;
     const dayAfter = new Date(Date.parse(last) + DAY).toISOString().slice(0, 10);
     const body = {
       from: instantOf(`${first}T00:00`),
       until: instantOf(`${dayAfter}T00:00`),
-      message: { ko: ko || en, en: en || ko },
+      message: textOf(fields, "message") ?? byLanguage(() => ""),
     };
     void run(async () => holidays.set(await call("PUT", PATH, { body })));
   };
@@ -95,12 +98,12 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
           required
         />
       </div>
-      {(["ko", "en"] as const).map((it) => (
+      {languages.map((it) => (
         <Field
-          name={it}
-          label={text.whyClosed(languageName(it))}
+          name={`message.${it}`}
+          label={text.whyClosed({ name: languageName(it) })}
           maxLength={300}
-          defaultValue={closure?.message[it]}
+          defaultValue={message[it]}
           required={it === language}
         />
       ))}
@@ -132,5 +135,5 @@ function Releases({ during: { from, until } }: { during: Closure }) {
     .filter((it) => Date.parse(it.endsAt) > Date.parse(from))
     .map(({ name }) => name);
   if (names.length === 0) return null;
-  return <p class="notice warning">{text.releasesInHolidays(names.join(", "))}</p>;
+  return <p class="notice warning">{text.releasesInHolidays({ names: names.join(", ") })}</p>;
 }

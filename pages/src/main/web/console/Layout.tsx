@@ -52,7 +52,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
       {isReady && !isStaff && (
         <Page title={text.notStaff} class="message">
           <h1>{text.notStaff}</h1>
-          <p>{text.notStaffDetail(data.email)}</p>
+          <p>{text.notStaffDetail({ email: data.email })}</p>
         </Page>
       )}
       {!isReady && !isSettingUp.current && (
@@ -88,7 +88,7 @@ function Closed() {
   if (!closed || !closure) return null;
   return (
     <p class="notice warning" role="status">
-      {text.closedUntil(deadline(closure.until))}{" "}
+      {text.closedUntil({ until: deadline(closure.until) })}{" "}
       {may("holidays") && <a href={paths.holidays}>{text.openEarlier}</a>}
     </p>
   );

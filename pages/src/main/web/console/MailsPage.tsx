@@ -88,7 +88,7 @@ export function MailsPage() {
               ) : (
                 <ConfirmButton
                   label={text.lift}
-                  title={text.liftTitle(suppression.address)}
+                  title={text.liftTitle({ address: suppression.address })}
                   keep={text.keep}
                   action={async (body: Fields<"reason">) =>
                     update(

@@ -17,7 +17,12 @@ export function NewOrderMails() {
   };
   return (
     <Section title={text.newOrderMails} span={6}>
-      <p role="status">{text.newOrderMailsGoTo(data.addresses.join(", "))}</p>
+      <p role="status">
+        {text.newOrderMailsGoTo({
+          addresses: data.addresses.join(", "),
+          hasAddresses: !!data.addresses.join(", "),
+        })}
+      </p>
       <Change title={text.chooseRecipients} button={text.saveRecipients} action={save}>
         <Field
           type="email"

@@ -76,7 +76,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
     setShown({ search, rows: rows.map((row) => (idOf(row) === idOf(changed) ? changed : row)) });
 
   useEffect(() => {
-    if (fresh > 0) announce(text.newRows(fresh, title));
+    if (fresh > 0) announce(text.newRows({ count: fresh, list: title }));
   }, [fresh > 0]);
 
   return (
@@ -90,7 +90,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
             <button
               class="button"
               type="button"
-              aria-label={text.showNew(fresh)}
+              aria-label={text.showNew({ count: fresh })}
               onClick={() => setShown({ search, rows: data!.content })}
             >
               {fresh > 0 ? `+${fresh}` : text.tidyUp}

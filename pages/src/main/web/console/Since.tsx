@@ -9,7 +9,7 @@ const MINUTE = 60_000;
 export function durationOf(milliseconds: number): string {
   if (milliseconds < 1000) return `${Math.max(0, Math.round(milliseconds))} ms`;
   if (milliseconds < MINUTE) return `${Math.floor(milliseconds / 1000)} s`;
-  return text.minutes(Math.floor(milliseconds / MINUTE));
+  return text.minutes({ count: Math.floor(milliseconds / MINUTE) });
 }
 
 /**

@@ -44,7 +44,7 @@ export function StaffPage() {
                 {colleague.secondFactor && colleague.id !== staff.get()?.id && (
                   <ConfirmButton
                     label={text.secondFactor.reset}
-                    title={text.secondFactor.resetTitle(colleague.email)}
+                    title={text.secondFactor.resetTitle({ email: colleague.email })}
                     keep={text.keep}
                     action={async () => {
                       await call(
@@ -66,7 +66,7 @@ export function StaffPage() {
               colleague.role !== "CUSTOMER" && (
                 <ConfirmButton
                   label={text.remove}
-                  title={text.removeTitle(colleague.email)}
+                  title={text.removeTitle({ email: colleague.email })}
                   keep={text.keep}
                   action={async () => {
                     await call("DELETE", apiPath("/api/staff/{id}", { id: colleague.id }));
@@ -101,7 +101,11 @@ export function StaffPage() {
                   <strong>{text.roles[role]}</strong> {text.roleRights[role]}{" "}
                   {role !== "ADMIN" && (
                     <span class="soft">
-                      {text.rolePages(areasOf(role).map((area) => text.areas[area]))}
+                      {text.rolePages({
+                        pages: areasOf(role)
+                          .map((area) => text.areas[area])
+                          .join(", "),
+                      })}
                     </span>
                   )}
                 </span>

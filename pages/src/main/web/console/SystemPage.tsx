@@ -2,7 +2,7 @@ import type { PageOf } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { number, seconds, time } from "../common/format";
 import { Page } from "../common/Page";
-import { language } from "../common/language";
+import { localized } from "../common/language";
 import { useLoaded } from "../common/useLoaded";
 import type { Outcome, Summary } from "./api";
 import { Chart } from "./Chart";
@@ -56,11 +56,11 @@ export function useSystem() {
   const isKnown = [sagas, letters, failed, inDoubt, audit].every((it) => it.data || it.isAway);
   const faults = [
     ...useDatabaseFaults(),
-    ...[...silent].map(text.silent),
-    broken > 0 && text.broken(broken),
-    stuck > 0 && text.stuck(stuck),
-    total(letters.data) > 0 && text.letters(total(letters.data)),
-    mails > 0 && text.mailsFailed(mails),
+    ...[...silent].map((service) => text.silent({ service })),
+    broken > 0 && text.broken({ rules: broken }),
+    stuck > 0 && text.stuck({ orders: stuck }),
+    total(letters.data) > 0 && text.letters({ count: total(letters.data) }),
+    mails > 0 && text.mailsFailed({ count: mails }),
   ].filter((fault) => fault !== false);
   return { sagas, letters, audit, open, broken, silent, isKnown, faults };
 }
@@ -69,7 +69,12 @@ export function useSystem() {
 export function SystemPage() {
   const { sagas, letters, audit, open, broken, silent, isKnown, faults } = useSystem();
   const payments = usePaymentFaults();
-  const verdict = isKnown ? text.verdict([...faults, ...payments]) : text.checking;
+  const verdict = isKnown
+    ? text.verdict({
+        faults: [...faults, ...payments].join(", ").replace(/^./, (first) => first.toUpperCase()),
+        count: [...faults, ...payments].length,
+      })
+    : text.checking;
 
   return (
     <Page title={verdict}>
@@ -106,10 +111,10 @@ export function SystemPage() {
           span={4}
           aside={
             <a class={broken ? "badge danger" : "badge success"} href="/console/audit">
-              {text.holding(
-                (audit.data?.checks.length ?? 0) - broken,
-                audit.data?.checks.length ?? 0,
-              )}
+              {text.holding({
+                holding: (audit.data?.checks.length ?? 0) - broken,
+                all: audit.data?.checks.length ?? 0,
+              })}
             </a>
           }
         >
@@ -118,10 +123,12 @@ export function SystemPage() {
               .toSorted((a, b) => Number(a.holds) - Number(b.holds))
               .slice(0, 3)
               .map(({ title, holds }) => (
-                <li class={holds ? "done" : ""}>{title[language]}</li>
+                <li class={holds ? "done" : ""}>{localized(title)}</li>
               ))}
           </ul>
-          {audit.data?.ranAt && <p class="soft">{text.checkedAt(seconds(audit.data.ranAt))}</p>}
+          {audit.data?.ranAt && (
+            <p class="soft">{text.checkedAt({ at: seconds(audit.data.ranAt) })}</p>
+          )}
         </Section>
         <Rows
           title={text.areas.deadLetters}

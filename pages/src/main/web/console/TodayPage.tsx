@@ -44,7 +44,13 @@ function SystemLine() {
   return (
     <p class={faults.length > 0 ? "notice warning" : "soft"}>
       <a href={paths.system}>
-        {text.areas.system}: {isKnown ? text.verdict(faults) : text.checking}
+        {text.areas.system}:{" "}
+        {isKnown
+          ? text.verdict({
+              faults: faults.join(", ").replace(/^./, (first) => first.toUpperCase()),
+              count: faults.length,
+            })
+          : text.checking}
       </a>
     </p>
   );
@@ -66,10 +72,17 @@ const Sales = ({ today }: { today: Today | undefined }) => (
     {today && (
       <>
         <dl class="stats">
-          <Figure name={words.paidFor(today.sales.orders)} value={money(today.sales.paid)} />
+          <Figure
+            name={words.paidFor({ orders: today.sales.orders })}
+            value={money(today.sales.paid)}
+          />
         </dl>
-        {today.sales.returned !== 0 && <p>{words.returned(money(today.sales.returned))}</p>}
-        <p class="soft">{words.yesterday(money(today.yesterday.paid), today.yesterday.orders)}</p>
+        {today.sales.returned !== 0 && (
+          <p>{words.returned({ amount: money(today.sales.returned) })}</p>
+        )}
+        <p class="soft">
+          {words.yesterday({ amount: money(today.yesterday.paid), orders: today.yesterday.orders })}
+        </p>
       </>
     )}
   </Section>
@@ -86,8 +99,8 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
             <Figure name={text.orderStates.READY} value={number(orders.ready)} />
           )}
         </dl>
-        {orders.oldestPaidAt && <p>{words.oldest(deadline(orders.oldestPaidAt))}</p>}
-        {orders.onHold > 0 && <p>{words.onHold(orders.onHold)}</p>}
+        {orders.oldestPaidAt && <p>{words.oldest({ at: deadline(orders.oldestPaidAt) })}</p>}
+        {orders.onHold > 0 && <p>{words.onHold({ orders: orders.onHold })}</p>}
       </>
     )}
   </Section>
@@ -115,22 +128,22 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   const count = (
     { data }: Loaded<{ page: Api["Page"] }>,
     href: string,
-    label: (count: number) => string,
+    label: (values: { count: number }) => string,
   ) => {
-    if (data?.page.totalElements) items.push([href, label(data.page.totalElements)]);
+    if (data?.page.totalElements) items.push([href, label({ count: data.page.totalElements })]);
   };
   if (payments.length > 0) items.push([paths.payments, payments.join(", ")]);
   count(differences, paths.audit, words.differences);
   count(returns, paths.returns, words.returns);
   for (const { id, name, status, missing } of may("events") ? (events ?? []) : []) {
     const href = `${paths.events}/${id}`;
-    if (status === "PAUSED") items.push([href, words.paused(name)]);
-    if (status === "SCHEDULED" && missing) items.push([href, words.short(name)]);
+    if (status === "PAUSED") items.push([href, words.paused({ name })]);
+    if (status === "SCHEDULED" && missing) items.push([href, words.short({ name })]);
   }
   for (const { id, name, status } of allocations.data?.content ?? []) {
     const href = `${paths.allocations}/${id}`;
-    if (status === "SHORT") items.push([href, words.short(name)]);
-    if (status === "KEPT") items.push([href, words.kept(name)]);
+    if (status === "SHORT") items.push([href, words.short({ name })]);
+    if (status === "KEPT") items.push([href, words.kept({ name })]);
   }
   count(mails, `${paths.mails}?status=FAILED`, text.mailsFailed);
 
@@ -178,7 +191,10 @@ function LowStock() {
           cell: ({ id }) => {
             const order = orderedFor(id);
             return order
-              ? text.factoryOrder(order.quantity, text.factoryStates[order.status])
+              ? text.factoryOrder({
+                  units: order.quantity,
+                  state: text.factoryStates[order.status],
+                })
               : "–";
           },
         },
@@ -207,10 +223,10 @@ function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
             <span class="badge">{text.eventStates[event.status]}</span>
             <span>
               {event.status === "SCHEDULED"
-                ? text.opensAt(day(event.startsAt), time(event.startsAt))
-                : text.closesAt(day(event.endsAt), time(event.endsAt))}
+                ? text.opensAt({ day: day(event.startsAt), at: time(event.startsAt) })
+                : text.closesAt({ day: day(event.endsAt), at: time(event.endsAt) })}
             </span>
-            <span class="soft">{text.leftOf(event.remaining, event.quantity)}</span>
+            <span class="soft">{text.leftOf({ left: event.remaining, all: event.quantity })}</span>
           </li>
         ))}
       </ul>

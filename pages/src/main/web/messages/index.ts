@@ -1,15 +1,11 @@
+import download from "../../../../target/messages/first";
 import { language } from "../common/language";
-import type { en } from "./en";
 
-/**
- * The texts that each visit downloads, in the visitor's language. A text that is missing in either
- * language is a compile error.
- */
-export const messages: typeof en =
-  language === "ko" ? (await import("./ko")).ko : (await import("./en")).en;
+/** The texts of `first.json`, which each visit downloads, in the visitor's language. */
+export const messages = (await download[language]()).default;
 
-/**
- * Picks the visitor's language from a feature's own file of texts. Such a file is downloaded with
- * the pages that import it.
- */
-export const inLanguage = <T>(texts: { en: T; ko: NoInfer<T> }): T => texts[language];
+export type Message<Values> = string | ((values: Values) => string);
+
+/** Formats a message that was picked from a group in which only some have placeholders. */
+export const fill = <Values>(message: Message<Values>, values: Values) =>
+  typeof message === "string" ? message : message(values);

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { adultCheckTexts } from "../messages/adultCheck";
+import { messages } from "../messages";
+import { adultCheckTexts } from "../messages/later";
 import { Failure } from "../common/Failure";
 import { remember } from "../common/member";
 import { Page } from "../common/Page";
@@ -40,9 +41,9 @@ export function IdentifyPage() {
   }, []);
 
   return (
-    <Page title={text.title} class="payment">
+    <Page title={messages.adultCheck.title} class="payment">
       <div class="stack">
-        <h1>{text.title}</h1>
+        <h1>{messages.adultCheck.title}</h1>
         <p>{text.detail}</p>
         {refusal !== undefined && (
           <p class="notice danger" role="alert">

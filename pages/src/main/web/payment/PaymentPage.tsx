@@ -1,8 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { messages } from "../messages";
-import { accountTexts } from "../messages/account";
-import { orderTexts } from "../messages/orders";
+import { accountTexts, loginTexts, orderTexts } from "../messages/later";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { money } from "../common/format";
@@ -64,7 +63,9 @@ export function PaymentPage({ id }: { id: string }) {
         <Failure of={problem} />
         {prepared || problem ? (
           <button class="button primary large" aria-disabled={isBusy}>
-            {prepared ? messages.status.toPay.pay(money(prepared.amount)) : text.tryAgain}
+            {prepared
+              ? messages.status.toPay.pay({ amount: money(prepared.amount) })
+              : text.tryAgain}
           </button>
         ) : (
           <progress aria-label={text.title} />
@@ -120,7 +121,7 @@ function PayerFields({ payer }: { payer: Payer }) {
       <Field
         name="email"
         type="email"
-        label={messages.login.email}
+        label={loginTexts.email}
         autocomplete="email"
         defaultValue={payer.email}
         required

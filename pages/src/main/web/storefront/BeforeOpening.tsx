@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { member } from "../common/member";
 import { Page } from "../common/Page";
 import { url } from "../common/router";
-import { openingTexts as text } from "../messages/opening";
+import { openingTexts as text } from "../messages/later";
 import { Welcome } from "./shelf/Welcome";
 
 /**

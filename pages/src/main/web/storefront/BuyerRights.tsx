@@ -1,3 +1,4 @@
+import { withElement } from "../common/withElement";
 import { messages } from "../messages";
 import { shop } from "../common/shop";
 
@@ -13,8 +14,14 @@ type Props = {
 export const BuyerRights = ({ version, isCheckout }: Props) => (
   <p class="soft">
     <small>
-      {messages.checkout.terms(version ? `/terms?${new URLSearchParams({ version })}` : "/terms")}{" "}
-      {messages.checkout.withdrawal(shop.withdrawalDays)} {isCheckout && messages.checkout.minors}
+      {withElement(
+        <a href={version ? `/terms?${new URLSearchParams({ version })}` : "/terms"}>
+          {messages.checkout.terms.link}
+        </a>,
+        (link) => messages.checkout.terms.sentence({ link }),
+      )}{" "}
+      {messages.checkout.withdrawal({ days: shop.withdrawalDays })}{" "}
+      {isCheckout && messages.checkout.minors({ country: shop.country })}
     </small>
   </p>
 );

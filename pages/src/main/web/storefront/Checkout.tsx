@@ -45,7 +45,7 @@ type Props = {
  */
 export function Checkout({
   lines,
-  label = messages.checkout.order,
+  label = (amount) => messages.checkout.order({ amount }),
   couponCode,
   onOrdered,
   onLogin,

@@ -1,5 +1,5 @@
 import { messages } from "../messages";
-import { releaseTexts } from "../messages/releases";
+import { releaseTexts } from "../messages/later";
 import { Page } from "../common/Page";
 
 /** Explains how sale events are sold. */
@@ -8,7 +8,7 @@ export function FirstComePage() {
   return (
     <Page title={text.title} class="message">
       <h1>{text.title}</h1>
-      {text.parts.map(([title, detail]) => (
+      {Object.values(text.parts).map(({ title, detail }) => (
         <section class="stack">
           <h2>{title}</h2>
           <p>{detail}</p>

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { shop } from "../common/shop";
 import { messages } from "../messages";
 import { ClosedNotice, useHolidays } from "../common/closure";
 import { Frame } from "../common/Frame";
@@ -20,7 +21,7 @@ const MENU = [
 function Menu() {
   const { pathname } = url.use();
   const bottles = basket.use().reduce((sum, { quantity }) => sum + quantity, 0);
-  const basketEntry = { label: text.basket(bottles), href: "/basket", pages: /^\/basket$/ };
+  const basketEntry = { label: text.basket({ bottles }), href: "/basket", pages: /^\/basket$/ };
   return (
     <nav class="nav" aria-label={text.mainMenu}>
       {(bottles > 0 ? [...MENU, basketEntry] : MENU).map(({ label, href, pages }) => (
@@ -50,7 +51,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
       {children}
       <footer class="footer">
         <div class="page row">
-          <p>{text.adultsOnly}</p>
+          <p>{text.adultsOnly({ country: shop.country })}</p>
           <nav class="row push" aria-label={text.about}>
             <a href="/first-come">{text.firstCome}</a>
             <a href="/terms">{messages.legal.terms}</a>

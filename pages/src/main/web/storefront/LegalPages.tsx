@@ -1,6 +1,6 @@
 import { apiPath, entered } from "../common/apiPath";
 import { messages } from "../messages";
-import { language } from "../common/language";
+import { localized } from "../common/language";
 import { Page } from "../common/Page";
 import { useQuery } from "../common/router";
 import { useLoaded } from "../common/useLoaded";
@@ -20,10 +20,12 @@ function LegalPage({ kind }: { kind: "terms" | "privacy" }) {
   return (
     <Page title={title} class="message">
       <h1>{title}</h1>
-      {text[language].split(/\n\s*\n/).map((part) => (
-        <Part text={part.trim()} />
-      ))}
-      <p class="soft">{messages.legal.version(version)}</p>
+      {localized(text)
+        .split(/\n\s*\n/)
+        .map((part) => (
+          <Part text={part.trim()} />
+        ))}
+      <p class="soft">{messages.legal.version({ version })}</p>
       {versions.length > 1 && (
         <nav class="row" aria-label={messages.legal.versions}>
           {versions.map((other) => (

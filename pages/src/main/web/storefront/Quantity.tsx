@@ -48,7 +48,7 @@ export function Quantity({ id, label, value, available, onChange }: Props) {
       </div>
       {isTooMany && (
         <p class="error" id={`${id}-error`}>
-          {text.tooMany(available)}
+          {text.tooMany({ left: available })}
         </p>
       )}
     </div>

@@ -8,11 +8,11 @@ export function Seller() {
     <address>
       {[
         shop.name,
-        shop.representative && text.representative(shop.representative),
+        shop.representative && text.representative({ name: shop.representative }),
         shop.address,
         shop.phone,
-        shop.businessNumber && text.businessNumber(shop.businessNumber),
-        shop.mailOrderNumber && text.mailOrderNumber(shop.mailOrderNumber),
+        shop.businessNumber && text.businessNumber({ number: shop.businessNumber }),
+        shop.mailOrderNumber && text.mailOrderNumber({ number: shop.mailOrderNumber }),
       ]
         .filter(Boolean)
         .join(" · ")}{" "}

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { messages } from "../messages";
 import { now } from "../common/clock";
-import { money } from "../common/format";
+import { day, money } from "../common/format";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
 import { discountOf } from "./coupons";
@@ -37,7 +37,10 @@ export function useCouponChoice(subtotal: number) {
       >
         {usable.map((option) => (
           <option value={option.code}>
-            {text.couponOption(money(discountOf(option, subtotal)), option.validUntil)}
+            {text.couponOption({
+              amount: money(discountOf(option, subtotal)),
+              until: day(option.validUntil),
+            })}
           </option>
         ))}
         <option value="">{text.noCoupon}</option>

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { messages } from "../messages";
 import type { Address, Fulfilment, FulfilmentTypes } from "../common/api";
 import { money } from "../common/format";
-import { language } from "../common/language";
+import { localized } from "../common/language";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
 import { addressSlot } from "./addressSlot";
@@ -40,13 +40,13 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number
               onChange={({ currentTarget }) => choose(currentTarget.value)}
             >
               {stores.map(({ id, name }) => (
-                <option value={id}>{text.collectAt(name[language])}</option>
+                <option value={id}>{text.collectAt({ store: localized(name) })}</option>
               ))}
               {offered.delivery && <option value={DELIVERY}>{text.deliver}</option>}
             </select>
             {store && (
               <p class="hint">
-                {store.address[language]}, {store.hours[language]}
+                {localized(store.address)}, {localized(store.hours)}
               </p>
             )}
           </div>
@@ -55,7 +55,8 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number
       )}
       {deliveryCost > 0 && (
         <p class="soft">
-          {text.cost(money(deliveryCost))} {freeFrom && text.freeFrom(money(freeFrom))}
+          {text.cost({ amount: money(deliveryCost) })}{" "}
+          {freeFrom && text.freeFrom({ amount: money(freeFrom) })}
         </p>
       )}
     </>

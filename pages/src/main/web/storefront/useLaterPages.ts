@@ -1,11 +1,14 @@
 import { useEffect } from "preact/hooks";
 import { createStore } from "../common/store";
+import { downloadLaterTexts } from "../messages/downloadLater";
 
 const download = createStore<typeof import("./laterPages") | "failed" | undefined>(undefined);
 
 export async function loadLaterPages() {
   try {
-    download.set(await import("./laterPages"));
+    // The code would ask for its texts only when it has arrived, which is a round trip later.
+    const [pages] = await Promise.all([import("./laterPages"), downloadLaterTexts()]);
+    download.set(pages);
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
     download.set("failed");

@@ -153,9 +153,11 @@ function Summary({ allocation }: { allocation: Allocation }) {
     <Section title={text.bottles} span={8}>
       <div class="stack">
         <CaseNotice of={wine} />
-        {available !== undefined && <p class="notice danger">{words.short(quantity, available)}</p>}
+        {available !== undefined && (
+          <p class="notice danger">{words.short({ wanted: quantity, available })}</p>
+        )}
         {status === "SCHEDULED" && !!totals?.customers && (
-          <p class="notice">{words.sentAt(longDay(startsAt), time(startsAt))}</p>
+          <p class="notice">{words.sentAt({ day: longDay(startsAt), time: time(startsAt) })}</p>
         )}
         {status === "KEPT" && <p class="notice">{words.kept}</p>}
         <dl class="stats">
@@ -256,7 +258,7 @@ function Changes({ allocation, reload }: Props) {
             await reload();
           }}
         >
-          <p class="soft">{words.giveDetail(totals?.free ?? 0)}</p>
+          <p class="soft">{words.giveDetail({ free: totals?.free ?? 0 })}</p>
           <Field name="email" type="email" label={text.address} required />
           <Field name="quantity" type="number" min={1} max={999} label={text.bottles} required />
         </Change>

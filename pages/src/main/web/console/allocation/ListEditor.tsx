@@ -177,10 +177,11 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
   return (
     <>
       <p role="status" class={`notice ${sum > most ? "danger" : "success"}`}>
-        {words.sum(good.length, sum, most)} {sum > most && words.tooMany(sum - most)}
+        {words.sum({ customers: good.length, sum, most })}{" "}
+        {sum > most && words.tooMany({ count: sum - most })}
       </p>
-      {wrong.length > 0 && <p class="notice danger">{words.leftOut(wrong.length)}</p>}
-      {dropped > 0 && <p class="notice danger">{words.dropped(dropped)}</p>}
+      {wrong.length > 0 && <p class="notice danger">{words.leftOut({ count: wrong.length })}</p>}
+      {dropped > 0 && <p class="notice danger">{words.dropped({ count: dropped })}</p>}
       <Table label={words.preview}>
         <thead>
           <tr>
@@ -219,7 +220,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
           <span class="soft">
             {isOpen
               ? words.sendDetail
-              : words.sentAt(day(allocation.startsAt), time(allocation.startsAt))}
+              : words.sentAt({ day: day(allocation.startsAt), time: time(allocation.startsAt) })}
           </span>
         </div>
       )}

@@ -74,7 +74,7 @@ export function CreateAccounts({
           aria-disabled={isBusy}
           onClick={() => void run(create)}
         >
-          {words.createAccounts(missing.length)}
+          {words.createAccounts({ count: missing.length })}
         </button>
         <span>{words.createAccountsDetail}</span>
       </div>

@@ -1,4 +1,4 @@
-import { language } from "../../common/language";
+import { language, type ByLanguage } from "../../common/language";
 import type { Announcement } from "../api";
 import { text } from "../text";
 
@@ -14,5 +14,5 @@ export const AnnouncementState = ({ of: { status } }: { of: Announcement }) => (
   <span class={`badge ${LOOKS[status]}`}>{text.announcement.states[status]}</span>
 );
 
-export const subjectOf = ({ subject }: Announcement) =>
-  subject[language] || subject.ko || subject.en || "";
+export const subjectOf = ({ subject }: { subject: ByLanguage }) =>
+  subject[language] || subject.en || Object.values(subject).find(Boolean) || "";

@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { day, time } from "../../common/format";
-import { language } from "../../common/language";
+import { language, languages, type ByLanguage, type Language } from "../../common/language";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
@@ -13,15 +13,16 @@ import { languageName } from "../languageName";
 import { WineChoice } from "../stock/WineChoice";
 import { text } from "../text";
 import { TextArea } from "../TextArea";
+import { byLanguage } from "../textOf";
 
 const WINES_MAX = 6;
-const OTHER_LANGUAGE = language === "ko" ? "en" : "ko";
+const OTHER_LANGUAGES = languages.filter((it) => it !== language);
 
 /** The value of the choice "Some wines". Each other choice is the id of a sale. */
 const WINES = "wines";
 
 type Props = {
-  draft: Partial<AnnouncementDraft>;
+  draft: Partial<AnnouncementDraft & Record<"subject" | "message", ByLanguage>>;
   button: string;
   save: (draft: AnnouncementDraft) => Promise<unknown>;
   /** Called when the form begins to differ from the saved draft. */
@@ -42,7 +43,7 @@ export function DraftForm({ draft, button, save, onEdit }: Props) {
 
   const submit = (event: SubmitEvent) => {
     const fields = fieldsOf(event);
-    const textOf = (name: string) => ({ ko: fields[`${name}-ko`]!, en: fields[`${name}-en`]! });
+    const textOf = (name: string) => byLanguage((it) => fields[`${name}-${it}`]!);
     // The wine that is selected in the list is included even if staff did not press the button that
     // adds it.
     const productIds = [...new Set([...wines, fields["productId"] ?? ""])].filter(Boolean);
@@ -61,13 +62,15 @@ export function DraftForm({ draft, button, save, onEdit }: Props) {
       <SaleChoice chosen={about} choose={setAbout} />
       {about === WINES && <Wines chosen={wines} choose={chooseWines} />}
       <Texts draft={draft} in={language} />
-      <details open={!!(draft.subject?.[OTHER_LANGUAGE] || draft.message?.[OTHER_LANGUAGE])}>
-        <summary>{words.translate(languageName(OTHER_LANGUAGE))}</summary>
-        <div class="stack">
-          <p class="soft">{words.translateDetail}</p>
-          <Texts draft={draft} in={OTHER_LANGUAGE} />
-        </div>
-      </details>
+      {OTHER_LANGUAGES.map((it) => (
+        <details key={it} open={!!(draft.subject?.[it] || draft.message?.[it])}>
+          <summary>{words.translate({ name: languageName(it) })}</summary>
+          <div class="stack">
+            <p class="soft">{words.translateDetail}</p>
+            <Texts draft={draft} in={it} />
+          </div>
+        </details>
+      ))}
       <GroupChoice chosen={draft.groupId} />
       <Failure of={problem} />
       <div class="row">
@@ -79,21 +82,21 @@ export function DraftForm({ draft, button, save, onEdit }: Props) {
   );
 }
 
-function Texts({ draft, in: it }: { draft: Props["draft"]; in: "ko" | "en" }) {
+function Texts({ draft, in: it }: { draft: Props["draft"]; in: Language }) {
   const words = text.announcement;
-  const isRequired = it === language && !draft.subject?.[OTHER_LANGUAGE];
+  const isRequired = it === language && !OTHER_LANGUAGES.some((other) => draft.subject?.[other]);
   return (
     <>
       <Field
         name={`subject-${it}`}
-        label={words.subject(languageName(it))}
+        label={words.subject({ name: languageName(it) })}
         maxLength={100}
         defaultValue={draft.subject?.[it]}
         required={isRequired}
       />
       <TextArea
         name={`message-${it}`}
-        label={words.message(languageName(it))}
+        label={words.message({ name: languageName(it) })}
         hint={it === language ? words.messageHint : undefined}
         maxLength={2000}
         defaultValue={draft.message?.[it]}
@@ -192,7 +195,7 @@ function GroupChoice({ chosen = "" }: { chosen: string | undefined }) {
         )}
         {groups?.map(({ id, name, members, consenting }) => (
           <option key={id} value={id}>
-            {words.groupOption(name, consenting, members)}
+            {words.groupOption({ name, consenting, members })}
           </option>
         ))}
       </select>

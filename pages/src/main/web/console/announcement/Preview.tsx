@@ -4,16 +4,17 @@ import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
-import { language } from "../../common/language";
+import { language, languages } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { languageName } from "../languageName";
 import { staff } from "../staff";
 import { text } from "../text";
 
-/** Shows the mail of an announcement in either language, and sends it as a test. */
+/** Shows the mail of an announcement in each language, and sends it as a test. */
 export function Preview({ id }: { id: string }) {
-  const [shown, show] = useState(language.toUpperCase() as Api["NewAnnouncementTest"]["language"]);
+  const [chosen, choose] = useState(language);
+  const shown = chosen.toUpperCase() as Api["NewAnnouncementTest"]["language"];
   const { data, problem } = useLoaded(
     apiPath("/api/announcements/{id}/preview", { id, language: shown }),
   );
@@ -21,9 +22,9 @@ export function Preview({ id }: { id: string }) {
   return (
     <div class="stack">
       <div class="row">
-        {(["KO", "EN"] as const).map((it) => (
+        {languages.map((it) => (
           <label class="check">
-            <input type="radio" name="shown" checked={shown === it} onChange={() => show(it)} />
+            <input type="radio" name="shown" checked={chosen === it} onChange={() => choose(it)} />
             <span>{languageName(it)}</span>
           </label>
         ))}

@@ -30,13 +30,19 @@ function EstimateText({ of: it }: { of: Estimate }) {
   return (
     <div class="stack" role="status">
       <p>
-        {words.recipients(it.recipients, it.leftOut)}{" "}
+        {words.recipients({ count: it.recipients, leftOut: it.leftOut })}{" "}
         {it.recipients > 0 &&
-          words.takes(duration(roundedUp(it.seconds)), it.perSecond, deadline(it.lastAt))}
+          words.takes({
+            time: duration(roundedUp(it.seconds)),
+            perSecond: it.perSecond,
+            last: deadline(it.lastAt),
+          })}
       </p>
       {it.late && it.opensAt && (
         <p class="notice warning">
-          {Date.parse(it.opensAt) <= now() ? words.hasOpened : words.tooLate(deadline(it.opensAt))}
+          {Date.parse(it.opensAt) <= now()
+            ? words.hasOpened
+            : words.tooLate({ opens: deadline(it.opensAt) })}
         </p>
       )}
     </div>
@@ -64,7 +70,7 @@ export function SendForm({ id, reload }: { id: string } & Reload) {
           <div class="row">
             <ConfirmButton
               label={sendAt ? words.schedule : words.sendNow}
-              title={sendAt ? words.scheduleTitle(deadline(sendAt)) : words.sendTitle}
+              title={sendAt ? words.scheduleTitle({ at: deadline(sendAt) }) : words.sendTitle}
               keep={text.keep}
               class="primary"
               action={async () => {
@@ -136,7 +142,7 @@ function Scheduled(props: { id: string; sendAt: string; stop: () => Promise<void
   const words = text.announcement;
   return (
     <div class="stack">
-      <p class="notice">{words.begins(deadline(props.sendAt))}</p>
+      <p class="notice">{words.begins({ at: deadline(props.sendAt) })}</p>
       {estimate.data && <EstimateText of={estimate.data} />}
       <Failure of={problem ?? estimate.problem} />
       <div class="row">

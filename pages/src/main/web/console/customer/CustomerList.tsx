@@ -55,7 +55,7 @@ export function CustomerList({ groups }: { groups: Loaded<CustomerGroup[]> }) {
       {maySelect && (
         <input
           type="checkbox"
-          aria-label={words.select(name)}
+          aria-label={words.select({ name })}
           checked={selected.includes(id)}
           onChange={({ currentTarget }) =>
             currentTarget.checked ? select([id]) : setSelected(selected.filter((it) => it !== id))
@@ -148,7 +148,7 @@ function Selection({ ids, groups, clear, changed }: SelectionProps) {
   };
   return (
     <form class="row selection" onSubmit={submit}>
-      <strong>{words.selected(ids.length)}</strong>
+      <strong>{words.selected({ count: ids.length })}</strong>
       {groups.length > 0 ? (
         <>
           <GroupField label={words.group} groups={groups} />

@@ -77,7 +77,7 @@ export function CustomerPage({ id }: { id: string }) {
             title: words.story,
             cell: (order) => (
               <p class="story">
-                {storyOf(order)} {order.placedBy && words.placedBy(order.placedBy)}
+                {storyOf(order)} {order.placedBy && words.placedBy({ name: order.placedBy })}
               </p>
             ),
           },
@@ -145,10 +145,12 @@ function Event({ event }: { event: Participation }) {
         <h3>{may(area) ? <a href={`/console/${area}/${eventId}`}>{name}</a> : name}</h3>
         <span class={`badge ${look}`}>{verdict}</span>
         <span class="soft">
-          {words.opened(`${longDay(opensAt)} ${time(opensAt)}`, event.quantity)}
+          {words.opened({ at: `${longDay(opensAt)} ${time(opensAt)}`, units: event.quantity })}
         </span>
       </div>
-      {share && !share.removed && <p>{words.offered(share.quantity, deadline(endsAt))}</p>}
+      {share && !share.removed && (
+        <p>{words.offered({ units: share.quantity, due: deadline(endsAt) })}</p>
+      )}
       {share?.removed && <p>{words.removed}</p>}
       {share?.declined && <p>{words.declined}</p>}
       {isUntouched && isOver && <p>{words.notTaken}</p>}
@@ -158,8 +160,8 @@ function Event({ event }: { event: Participation }) {
           {story} {order && <OrderLink id={order.id} />}
         </p>
       ))}
-      {wished > 0 && <p>{words.wish(wished, event.granted, isOver)}</p>}
-      {calledOff && <p>{words.calledOff(calledOff)}</p>}
+      {wished > 0 && <p>{words.wish({ wished, granted: event.granted, isOver })}</p>}
+      {calledOff && <p>{words.calledOff({ message: calledOff })}</p>}
     </li>
   );
 }
@@ -181,11 +183,11 @@ function Coupons({ of }: { of: string }) {
                   {words.couponUsed} <OrderLink id={orderId} />
                 </>
               ) : Date.parse(validUntil) < now() ? (
-                words.couponEnded(day(validUntil))
+                words.couponEnded({ day: day(validUntil) })
               ) : position ? (
-                words.couponAwaited(ordinal(position))
+                words.couponAwaited({ place: ordinal(position) })
               ) : (
-                words.couponValid(day(validUntil))
+                words.couponValid({ day: day(validUntil) })
               )}
             </p>
           </li>

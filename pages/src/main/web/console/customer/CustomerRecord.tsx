@@ -34,7 +34,7 @@ export function CustomerRecord({ of: member, reload }: Props) {
     <Section title={words.title} span={4}>
       {record?.block && (
         <p class="notice danger customer-note">
-          {words.blocked(record.block.by, date(record.block.at))} {record.block.reason}
+          {words.blocked({ by: record.block.by, day: date(record.block.at) })} {record.block.reason}
         </p>
       )}
       <dl class="facts">
@@ -43,7 +43,7 @@ export function CustomerRecord({ of: member, reload }: Props) {
         {spending?.lastOrderAt && <Fact name={list.lastOrder}>{date(spending.lastOrderAt)}</Fact>}
         {record?.importedAt && <Fact name={words.imported}>{date(record.importedAt)}</Fact>}
         <Fact name={list.advertising}>
-          {consentAt ? words.since(date(consentAt)) : words.noConsent}
+          {consentAt ? words.since({ day: date(consentAt) }) : words.noConsent}
         </Fact>
       </dl>
       {loaded.isAway && <p role="status">{text.partAway}</p>}
@@ -94,7 +94,7 @@ export function CustomerRecord({ of: member, reload }: Props) {
         <div class="row">
           <ConfirmButton
             label={words.withdraw}
-            title={words.withdrawTitle(member.name)}
+            title={words.withdrawTitle({ name: member.name })}
             keep={text.keep}
             action={() =>
               call(
@@ -121,14 +121,14 @@ function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocke
   return isBlocked ? (
     <ConfirmButton
       label={words.unblock}
-      title={words.unblockTitle(name)}
+      title={words.unblockTitle({ name })}
       keep={text.keep}
       action={() => call("DELETE", path).then(reload)}
     />
   ) : (
     <ConfirmButton
       label={words.block}
-      title={words.blockTitle(name)}
+      title={words.blockTitle({ name })}
       keep={text.keep}
       action={(body: Fields<"reason">) => call("PUT", path, { body }).then(reload)}
     >

@@ -1,3 +1,4 @@
+import { languageName } from "../languageName";
 import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
 import { text } from "../text";
@@ -11,7 +12,7 @@ export function FormerContact({ of: id }: { of: string }) {
   if (!contact) return null;
   return (
     <p class="notice">
-      {text.customers.formerContact(contact.name, contact.locale)}{" "}
+      {text.customers.formerContact({ name: contact.name, language: languageName(contact.locale) })}{" "}
       <a href={`mailto:${encodeURIComponent(contact.email).replace("%40", "@")}`}>
         {contact.email}
       </a>

@@ -44,7 +44,7 @@ export function GroupsPage() {
                   <td class="amount">
                     <ConfirmButton
                       label={words.rename}
-                      title={words.renameTitle(name)}
+                      title={words.renameTitle({ name })}
                       keep={text.keep}
                       action={(body: Fields<"name">) =>
                         call("PUT", apiPath("/api/customer-groups/{id}", { id }), { body }).then(
@@ -56,7 +56,7 @@ export function GroupsPage() {
                     </ConfirmButton>
                     <ConfirmButton
                       label={text.undo.delete}
-                      title={text.undo.title(name)}
+                      title={text.undo.title({ name })}
                       keep={text.keep}
                       action={() =>
                         call("DELETE", apiPath("/api/customer-groups/{id}", { id })).then(reload)

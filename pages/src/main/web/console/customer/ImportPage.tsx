@@ -3,6 +3,7 @@ import type { Api } from "../../common/api";
 import { apiPath, entered } from "../../common/apiPath";
 import { Field } from "../../common/Field";
 import { number } from "../../common/format";
+import { LanguageOptions } from "../../common/LanguageOptions";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { Board } from "../Board";
@@ -67,12 +68,7 @@ export function ImportPage() {
             <label for={id}>{words.language}</label>
             <select class="input" id={id} name="locale" onChange={forget}>
               <option value="">{words.shopsLanguage}</option>
-              <option value="ko" lang="ko">
-                한국어
-              </option>
-              <option value="en" lang="en">
-                English
-              </option>
+              <LanguageOptions />
             </select>
           </div>
         </FileImport>
@@ -119,7 +115,7 @@ function Result({ report, confirm, imported }: Outcome & { imported: (report: Re
           aria-disabled={isBusy}
           onClick={() => void run(() => confirm().then(imported))}
         >
-          {words.importNow(count)}
+          {words.importNow({ count })}
         </button>
       )}
     </Section>

@@ -13,7 +13,7 @@ export const ImportRemarks = ({ of: { remarks } }: { of: Api["ImportedCustomers"
         <summary>
           <span>
             <span class={`badge ${leftOut ? "danger" : "warning"}`}>
-              {words.rows(count)} {leftOut && words.leftOut}
+              {words.rows({ count })} {leftOut && words.leftOut}
             </span>{" "}
             {words.remarks[remark]}
           </span>
@@ -24,7 +24,7 @@ export const ImportRemarks = ({ of: { remarks } }: { of: Api["ImportedCustomers"
               {text.fileRow} {row}: {email}
             </li>
           ))}
-          {count > rows.length && <li>{words.more(count - rows.length)}</li>}
+          {count > rows.length && <li>{words.more({ count: count - rows.length })}</li>}
         </ul>
       </details>
     ))}

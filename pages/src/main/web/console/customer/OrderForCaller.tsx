@@ -50,7 +50,9 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
     });
   };
   const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
-  const refusal = problem && words.refusals[problem.code];
+  // The storefront has texts for these refusals too, but those address the customer.
+  const refusals: Record<string, string> = words.refusals;
+  const refusal = problem && refusals[problem.code];
   return (
     <Section title={words.orderFor} span={4}>
       <Field
@@ -81,7 +83,7 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
           <Field name="couponCode" label={words.couponCode} maxLength={64} />
           <label class="check">
             <input type="checkbox" required />
-            <span>{words.asked(customer.name)}</span>
+            <span>{words.asked({ name: customer.name })}</span>
           </label>
           {refusal ? (
             <p class="notice danger" role="alert">
@@ -91,7 +93,9 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
             <Failure of={problem} />
           )}
           <button class="button primary" aria-disabled={isBusy}>
-            {words.place(money(lines.reduce((sum, it) => sum + it.wine.price * it.quantity, 0)))}
+            {words.place({
+              amount: money(lines.reduce((sum, it) => sum + it.wine.price * it.quantity, 0)),
+            })}
           </button>
         </form>
       )}
@@ -113,11 +117,15 @@ function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
           <button class="link" type="button" onClick={() => choose(wine)}>
             {titleOf(wine)}
           </button>{" "}
-          <span class="soft">{words.priceAndStock(money(wine.price), wine.available)}</span>
+          <span class="soft">
+            {words.priceAndStock({ price: money(wine.price), left: wine.available })}
+          </span>
         </li>
       ))}{" "}
       {data && data.page.totalElements > data.content.length && (
-        <li class="soft">{text.firstOfWines(data.content.length, data.page.totalElements)}</li>
+        <li class="soft">
+          {text.firstOfWines({ shown: data.content.length, total: data.page.totalElements })}
+        </li>
       )}
     </ul>
   );
@@ -138,7 +146,7 @@ function LineField({ line, change }: { line: Line; change: (...next: Line[]) => 
       <Field
         type="number"
         label={titleOf(wine)}
-        hint={words.priceAndStock(money(wine.price), wine.available)}
+        hint={words.priceAndStock({ price: money(wine.price), left: wine.available })}
         min={1}
         max={999}
         required

@@ -22,8 +22,8 @@ export function UnpaidLimit({ of: id }: { of: string }) {
   return (
     <Section title={words.title} span={4}>
       <p role="status">
-        {words.applies(Math.max(shopBottlesMax, raised?.bottlesMax ?? 0))}{" "}
-        {raised && words.raisedBy(raised.setBy, day(raised.setAt))}
+        {words.applies({ bottles: Math.max(shopBottlesMax, raised?.bottlesMax ?? 0) })}{" "}
+        {raised && words.raisedBy({ name: raised.setBy, day: day(raised.setAt) })}
       </p>
       {has("ADMIN") && (
         <Change
@@ -50,7 +50,7 @@ export function UnpaidLimit({ of: id }: { of: string }) {
           button={words.resetNow}
           action={() => call("DELETE", path).then(reload)}
         >
-          <p>{words.applies(shopBottlesMax)}</p>
+          <p>{words.applies({ bottles: shopBottlesMax })}</p>
         </Change>
       )}
     </Section>

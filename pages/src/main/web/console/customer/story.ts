@@ -31,23 +31,26 @@ export function storyOf(order: Order): string {
   }
   switch (order.status) {
     case "RESERVED":
-      return words.waits(ordinal(order.position ?? 1));
+      return words.waits({ place: ordinal(order.position ?? 1) });
     case "NOTPAYED":
-      return words.toPay(deadline(order.paymentDueAt!));
+      return words.toPay({ due: deadline(order.paymentDueAt!) });
     case "TIMEOUT":
-      return words.notPaid(deadline(order.paymentDueAt ?? order.updatedAt));
+      return words.notPaid({ due: deadline(order.paymentDueAt ?? order.updatedAt) });
     case "PREPARING":
       return order.packedAt ? words.packed : words.stories.PREPARING;
     case "SHIPPING":
       return order.shipment
-        ? words.shipped(order.shipment.carrier, numbersOf(order.shipment).join(", "))
+        ? words.shipped({
+            carrier: order.shipment.carrier,
+            numbers: numbersOf(order.shipment).join(", "),
+          })
         : text.orderStates.SHIPPING;
     case "READY":
-      return words.ready(deadline(order.pickup!.collectBy));
+      return words.ready({ due: deadline(order.pickup!.collectBy) });
     case "STOCK_OUT":
     case "CANCELLED":
       return order.reason === "OVERDUE" && order.pickup
-        ? words.notCollected(deadline(order.pickup.collectBy))
+        ? words.notCollected({ due: deadline(order.pickup.collectBy) })
         : words.endings[order.reason ?? "OPERATOR"];
     default:
       return words.stories[order.status];
@@ -65,17 +68,17 @@ function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt
   const came = during(event, at, format);
   switch (result) {
     case "SOLD_OUT":
-      return `${words.soldOut(came)} ${lastSoldAt ? words.lastSold(during(event, lastSoldAt, format)) : ""}`;
+      return `${words.soldOut({ at: came })} ${lastSoldAt ? words.lastSold({ at: during(event, lastSoldAt, format) }) : ""}`;
     case "WAITING":
-      return words.inQueue(came, ordinal(position!));
+      return words.inQueue({ at: came, place: ordinal(position!) });
     case "NOT_SERVED":
-      return words.notServed(came, ordinal(position!));
+      return words.notServed({ at: came, place: ordinal(position!) });
     case "EVENT_NOT_OPEN":
       return Date.parse(at) < Date.parse(event.opensAt)
-        ? words.tooEarly(came, seconds(event.opensAt))
-        : words.notOpen(came);
+        ? words.tooEarly({ at: came, opening: seconds(event.opensAt) })
+        : words.notOpen({ at: came });
     default:
-      return words.attempts[result](came);
+      return words.attempts[result]({ at: came });
   }
 }
 
@@ -85,7 +88,7 @@ export function stepsOf(event: Participation): { story: string; order?: Order }[
     ...event.attempts.map((it) => ({ at: it.at, story: storyOfAttempt(event, it) })),
     ...event.orders.map((order) => ({
       at: order.placedAt,
-      story: `${words.gotBottles(during(event, order.placedAt), bottlesIn([order]))} ${storyOf(order)}`,
+      story: `${words.gotBottles({ at: during(event, order.placedAt), units: bottlesIn([order]) })} ${storyOf(order)}`,
       order,
     })),
   ].toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at));
@@ -97,8 +100,10 @@ const bottlesIn = (orders: Order[]) =>
 /** The short answer to "Do I get a bottle?". */
 export function verdictOf(event: Participation): [label: string, look: string] {
   const bottles = (look: string) => bottlesIn(event.orders.filter((it) => lookOf(it) === look));
-  if (bottles("warning") > 0) return [words.verdicts.toPay(bottles("warning")), "warning"];
-  if (bottles("success") > 0) return [words.verdicts.bought(bottles("success")), "success"];
+  if (bottles("warning") > 0)
+    return [words.verdicts.toPay({ units: bottles("warning") }), "warning"];
+  if (bottles("success") > 0)
+    return [words.verdicts.bought({ units: bottles("success") }), "success"];
   if (event.attempts.some(({ result }) => result === "WAITING")) {
     return [text.entryOutcomes.WAITING, "warning"];
   }

@@ -176,7 +176,7 @@ function OpenButton({ checklist: { settings }, left, onOpened }: OpenProps) {
   const open = () => call("PUT", "/api/settings/opening", { body }).then(onOpened);
   return (
     <>
-      <p role="status">{left > 0 ? words.stepsLeft(left) : words.ready}</p>
+      <p role="status">{left > 0 ? words.stepsLeft({ count: left }) : words.ready}</p>
       <Failure of={problem} />
       <div class="row">
         <button

@@ -1,3 +1,4 @@
+import { shop } from "../../common/shop";
 import type { Api, PageOf, Wine } from "../../common/api";
 import { language } from "../../common/language";
 import type { Loaded } from "../../common/useLoaded";
@@ -15,17 +16,20 @@ export function seller({ gaps, missingParticulars, settings }: Checklist) {
   const names: Record<string, string> = words.particulars;
   if (gaps.includes("SELLER")) {
     const missing = missingParticulars.map((it) => names[it] ?? it).join(", ");
-    return toDo(words.sellerLacks(missing), gaps.includes("REGION") && words.countryFirst);
+    return toDo(
+      words.sellerLacks({ list: missing }),
+      gaps.includes("REGION") && words.countryFirst({ country: shop.country }),
+    );
   }
   return gaps.includes("SHOP_NAME")
     ? toDo(words.noShopName)
-    : done(words.sellerIs(settings.merchant.name ?? "", settings.look.name));
+    : done(words.sellerIs({ seller: settings.merchant.name ?? "", shop: settings.look.name }));
 }
 
 export function region({ gaps, settings: { region, vat } }: Checklist) {
   const chosen = `${COUNTRIES.of(region.country)}, ${region.currency}, ${region.zone}`;
   return gaps.includes("REGION")
-    ? toDo(words.confirmRegion(chosen))
+    ? toDo(words.confirmRegion({ now: chosen }))
     : done(chosen, !vat.percent && words.noVat);
 }
 
@@ -33,9 +37,12 @@ export function fulfilment({ gaps, settings: { delivery, pickup } }: Checklist) 
   if (gaps.includes("FULFILMENT")) return toDo(words.chooseFulfilment);
   const ways = [
     delivery.offered && words.delivers,
-    pickup.offered && words.stores(pickup.stores.length),
+    pickup.offered && words.stores({ count: pickup.stores.length }),
   ];
-  return done(ways.filter(Boolean).join(" "), delivery.offered && words.deliveryInKorea);
+  return done(
+    ways.filter(Boolean).join(" "),
+    delivery.offered && words.deliveryInKorea({ country: shop.country }),
+  );
 }
 
 export function terms({ gaps }: Checklist) {
@@ -51,13 +58,16 @@ export function mail(test: Loaded<Api["MailTest"]>): Verdict {
   const { provider, last, bounced } = test.data;
   if (provider === "NONE") return toDo(words.noMailProvider);
   if (!last) return toDo(words.sendTestMail);
-  if (bounced) return toDo(words.mailBounced(last.recipient ?? ""));
+  if (bounced) return toDo(words.mailBounced({ to: last.recipient ?? "" }));
   if (last.status === "SENT") {
-    return done(words.mailSent(last.recipient ?? ""), provider === "SIMULATOR" && words.simulated);
+    return done(
+      words.mailSent({ to: last.recipient ?? "" }),
+      provider === "SIMULATOR" && words.simulated,
+    );
   }
   const mend = provider === "SMTP" ? words.mendSmtp : words.mendSes;
   return last.lastError
-    ? toDo(`${words.mailFailed(last.lastError)} ${mend}`)
+    ? toDo(`${words.mailFailed({ reason: last.lastError })} ${mend}`)
     : { state: "checking", finding: words.mailOnItsWay };
 }
 
@@ -70,7 +80,7 @@ export function ageCheck({ gaps, settings }: Checklist, agency: Loaded<ProviderS
   }
   return gaps.includes("AGE_CHECK")
     ? toDo(words.chooseAgeCheck)
-    : done(words.ageCheckOff, words.ageCheckInKorea);
+    : done(words.ageCheckOff, words.ageCheckInKorea({ country: shop.country }));
 }
 
 /**
@@ -84,13 +94,13 @@ function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: st
   const name = names[provider] ?? provider;
   switch (state) {
     case "WORKS":
-      return done(words.providerWorks(name), provider === "SIMULATOR" && words.simulated);
+      return done(words.providerWorks({ name }), provider === "SIMULATOR" && words.simulated);
     case "NOT_SET_UP":
       return toDo(notSetUp);
     case "KEY_REFUSED":
-      return toDo(words.keyRefused(name, detail, `${prefix}${provider}_…`));
+      return toDo(words.keyRefused({ name, detail, settings: `${prefix}${provider}_…` }));
     case "NO_ANSWER":
-      return toDo(words.noAnswer(name, detail));
+      return toDo(words.noAnswer({ name, detail }));
   }
 }
 
@@ -101,7 +111,7 @@ export const orderable = (wines: Loaded<PageOf<Wine>>) =>
 export function firstWines(wines: Loaded<PageOf<Wine>>) {
   if (!wines.data) return checking(wines);
   const wine = orderable(wines);
-  return wine ? done(words.wineFound(titleOf(wine))) : toDo(words.noWine);
+  return wine ? done(words.wineFound({ title: titleOf(wine) })) : toDo(words.noWine);
 }
 
 export function trialOrder({ gaps, settings, trialOrder: order }: Checklist) {
@@ -118,6 +128,6 @@ export function trialOrder({ gaps, settings, trialOrder: order }: Checklist) {
     case "NOTPAYED":
       return toDo(order.paymentFailed ? words.trialPaymentFailed : words.payTrialOrder);
     default:
-      return toDo(words.trialOrderAgain(text.orderStates[order.status]));
+      return toDo(words.trialOrderAgain({ status: text.orderStates[order.status] }));
   }
 }

@@ -88,7 +88,7 @@ function Payment({ of: { status, paymentDueAt, hold } }: { of: Order }) {
   return (
     <span class="badge warning">
       {status === "NOTPAYED" && paymentDueAt
-        ? text.paymentDue(deadline(paymentDueAt))
+        ? text.paymentDue({ at: deadline(paymentDueAt) })
         : text.isUnpaid}
     </span>
   );

@@ -60,7 +60,7 @@ export function DeliveriesPage() {
     let count = 0;
     for (const id of chosen) if (await record(id)) count++;
     setTicked([]);
-    setDone(text.deliveriesRecorded(count));
+    setDone(text.deliveriesRecorded({ count }));
   };
   const choice = ({ id }: Order) =>
     delivered.includes(id) ? (
@@ -76,7 +76,7 @@ export function DeliveriesPage() {
               setTicked(currentTarget.checked ? [...ticked, id] : ticked.filter((it) => it !== id))
             }
           />
-          <span class="visually-hidden">{text.hasArrived(shortId(id))}</span>
+          <span class="visually-hidden">{text.hasArrived({ order: shortId(id) })}</span>
         </label>
         <Failure of={refusals[id]} />
       </>
@@ -99,7 +99,7 @@ export function DeliveriesPage() {
           aria-disabled={isBusy || chosen.length === 0}
           onClick={() => void (chosen.length > 0 && run(recordChosen))}
         >
-          {text.recordDeliveries(chosen.length)}
+          {text.recordDeliveries({ count: chosen.length })}
         </button>
         <span role="status">{done}</span>
         <Failure of={problem} />

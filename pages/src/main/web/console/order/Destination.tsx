@@ -1,8 +1,8 @@
-import { delivery } from "../../messages/delivery";
+import { delivery } from "../../messages/later";
 import { placeIn } from "../../common/address";
 import type { Order, Store } from "../../common/api";
 import { day, time } from "../../common/format";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { CustomerName } from "../customer/CustomerName";
 import { text } from "../text";
 import { shortId } from "./OrdersPage";
@@ -27,7 +27,11 @@ export function Destination({ order, stores }: Props) {
           <CustomerName id={order.customerId} />
         </div>
         <div>
-          {store ? text.pickupIn(store.name[language]) : fulfilment ? text.pickup : text.notChosen}
+          {store
+            ? text.pickupIn({ store: localized(store.name) })
+            : fulfilment
+              ? text.pickup
+              : text.notChosen}
         </div>
       </div>
     );
@@ -39,11 +43,11 @@ export function Destination({ order, stores }: Props) {
         {address.recipient}, {address.phone}
       </div>
       <div>{placeIn(address)}</div>
-      {note && <div class="soft">{delivery.noted(note)}</div>}
-      {order.boxId && <span class="badge">{text.boxOf(shortId(order.boxId))}</span>}
+      {note && <div class="soft">{delivery.noted({ note })}</div>}
+      {order.boxId && <span class="badge">{text.boxOf({ order: shortId(order.boxId) })}</span>}
       {changedAt && status === "PREPARING" && (
         <span class="badge warning">
-          {text.addressChanged(`${day(changedAt)} ${time(changedAt)}`)}
+          {text.addressChanged({ when: `${day(changedAt)} ${time(changedAt)}` })}
         </span>
       )}
     </div>

@@ -41,7 +41,7 @@ export function Disputes({ order }: { order: Order }) {
     >
       {dispute.status === "OPEN" && <p>{text.disputeDetail}</p>}
       <dl class="facts">
-        <Fact name={text.reason}>{text.disputeReason(dispute.reason)}</Fact>
+        <Fact name={text.reason}>{text.disputeReason({ reason: dispute.reason })}</Fact>
         <Fact name={text.total}>{money(dispute.amount)}</Fact>
         {dispute.status === "OPEN" && <Fact name={text.evidenceBy}>{deadlineOf(dispute)}</Fact>}
         <Evidence order={order} />
@@ -81,7 +81,7 @@ function Evidence({ order }: { order: Order }) {
       </Fact>
       {pickup?.collectedAt ? (
         <Fact name={text.handOver}>
-          {text.identitySeen(when(pickup.collectedAt), pickup.handedOverBy ?? "")}
+          {text.identitySeen({ at: when(pickup.collectedAt), by: pickup.handedOverBy ?? "" })}
         </Fact>
       ) : (
         <Fact name={text.trackingNumber}>

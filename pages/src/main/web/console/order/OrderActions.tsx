@@ -5,7 +5,7 @@ import { Change } from "../../common/Change";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { Field, type Fields } from "../../common/Field";
 import { instantOf, minuteOf } from "../typedTime";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -227,7 +227,7 @@ function StoreChoice({ of: order }: { of: Order }) {
       <select class="input" id="storeId" name="storeId">
         {stores.map(({ id, name }) => (
           <option value={id} selected={id === order.fulfilment?.storeId}>
-            {name[language]}
+            {localized(name)}
           </option>
         ))}
       </select>

@@ -3,6 +3,7 @@ import { apiPath } from "../../common/apiPath";
 import { day, milliseconds, seconds, time } from "../../common/format";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
+import { withElement } from "../../common/withElement";
 import type { LogEntry, Saga } from "../api";
 import { Fact } from "../Fact";
 import { Runbook } from "../Runbook";
@@ -62,11 +63,15 @@ export function OrderPage({ id }: { id: string }) {
     ));
   const hasCoupon = order.data.couponCode !== undefined;
   const title = it?.stuckReason
-    ? text.orderWaits(shortId(id), it.paused ? undefined : waitsFor(it))
-    : text.orderIs(
-        shortId(id),
-        order.data.refunded ? text.orderRefunded : text.orderStates[order.data.status],
-      );
+    ? text.orderWaits({
+        id: shortId(id),
+        service: (it.paused ? undefined : waitsFor(it)) ?? "",
+        hasService: !!(it.paused ? undefined : waitsFor(it)),
+      })
+    : text.orderIs({
+        id: shortId(id),
+        state: order.data.refunded ? text.orderRefunded : text.orderStates[order.data.status],
+      });
   return (
     <Board
       title={title}
@@ -174,17 +179,17 @@ function Facts({ order }: { order: Order }) {
 }
 
 function WhyStuck({ saga }: { saga: Saga }) {
-  const [before, after] = text.silentFor(waitsFor(saga));
   return (
     <Section title={text.whyStuck} span={7}>
       {saga.paused ? (
         <p>{text.pausedDetail}</p>
       ) : (
         <p>
-          {before}
-          <Since at={saga.since} />
-          {after}. {text.askedTimes(saga.pendingCommand?.attempts ?? 0)}{" "}
-          {saga.dueAt && text.nextAt(seconds(saga.dueAt))}
+          {withElement(<Since at={saga.since} />, (duration) =>
+            text.silentFor({ service: waitsFor(saga), duration }),
+          )}
+          . {text.askedTimes({ count: saga.pendingCommand?.attempts ?? 0 })}{" "}
+          {saga.dueAt && text.nextAt({ at: seconds(saga.dueAt) })}
         </p>
       )}
       {saga.state.startsWith("ROLLBACK") && <p>{text.beingCancelled}</p>}
@@ -229,7 +234,7 @@ const noteOf = ({ actor, note, attempt, reason, state }: LogEntry) =>
   actor
     ? `${actor}: ${note ?? ""}`
     : attempt && attempt > 1
-      ? text.time(attempt)
+      ? text.time({ count: attempt })
       : reason
         ? text.reasons[reason]
         : text.states[state];

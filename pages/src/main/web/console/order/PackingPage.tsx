@@ -89,7 +89,7 @@ export function PackingPage() {
           shipped++;
         }
       }
-      setDone(text.shipped(shipped));
+      setDone(text.shipped({ count: shipped }));
     });
   };
   const packing: Column<Order> = {
@@ -206,7 +206,7 @@ export function PackingPage() {
           <p>{text.typeNumbers}</p>
           <CarrierField />
           <button class="button primary" aria-disabled={isBusy || parcels.length === 0}>
-            {text.trackingNumbers(parcels.length)}
+            {text.trackingNumbers({ count: parcels.length })}
           </button>
           <span role="status">{done}</span>
         </form>

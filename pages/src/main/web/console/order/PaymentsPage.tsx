@@ -20,7 +20,7 @@ export const PaymentsPage = () => (
       idOf={({ orderId, id }) => orderId + id}
       columns={[
         { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
-        { title: text.reason, cell: ({ reason }) => text.disputeReason(reason) },
+        { title: text.reason, cell: ({ reason }) => text.disputeReason({ reason }) },
         { title: text.evidenceBy, cell: deadlineOf },
         { title: text.total, cell: ({ amount }) => money(amount), isAmount: true },
       ]}
@@ -59,7 +59,7 @@ export function usePaymentFaults(): string[] {
   const disputes = useCount(apiPath("/api/payments/disputes", { size: 1 }));
   const refunds = useCount(apiPath("/api/payments/refunds", { state: "FAILED", size: 1 }));
   return [
-    disputes > 0 && text.disputed(disputes),
-    refunds > 0 && text.refundsFailed(refunds),
+    disputes > 0 && text.disputed({ count: disputes }),
+    refunds > 0 && text.refundsFailed({ count: refunds }),
   ].filter((fault) => fault !== false);
 }

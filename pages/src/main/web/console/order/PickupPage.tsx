@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { deadline } from "../../common/format";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -62,7 +62,13 @@ export function PickupPage() {
         idOf={({ id }) => id}
         columns={[
           { title: text.customer, cell: ({ customerId }) => <CustomerName id={customerId} /> },
-          { title: text.store, cell: (order) => storeOf(order, stores)?.name[language] },
+          {
+            title: text.store,
+            cell: (order) => {
+              const store = storeOf(order, stores);
+              return store && localized(store.name);
+            },
+          },
           { title: text.wine, cell: winesOf },
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
           {
@@ -116,7 +122,7 @@ function HandOver({ order, code, stores }: HandOverProps) {
           )}
           <label class="check">
             <input type="checkbox" required />
-            <span>{text.identityChecked(customer?.name)}</span>
+            <span>{text.identityChecked({ name: customer?.name ?? text.formerCustomerName })}</span>
           </label>
           <Failure of={problem} />
           <button class="button primary" aria-disabled={isBusy}>

@@ -65,7 +65,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   return (
     <Change
       title={text.refund}
-      button={amount === undefined ? text.makeRefund : text.refundNow(money(amount))}
+      button={amount === undefined ? text.makeRefund : text.refundNow({ amount: money(amount) })}
       done={done}
       isDangerous
       action={refund}
@@ -105,8 +105,8 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
       <Failure of={problem} />
       {amount !== undefined && (
         <ul class="preview">
-          <li>{text.customerGets(money(amount))}</li>
-          {repriced > 0 && <li>{text.repriced(money(repriced))}</li>}
+          <li>{text.customerGets({ amount: money(amount) })}</li>
+          {repriced > 0 && <li>{text.repriced({ amount: money(repriced) })}</li>}
           {isEnd && <li>{text.orderEnds}</li>}
         </ul>
       )}

@@ -78,7 +78,7 @@ export function FailedRefundActions({ refund: { id, state, amount }, done }: Fai
       </ConfirmButton>
       <ConfirmButton
         label={text.settle}
-        title={text.settleTitle(money(amount))}
+        title={text.settleTitle({ amount: money(amount) })}
         keep={text.keep}
         action={post("settlement")}
       >

@@ -53,7 +53,7 @@ export const ReturnState = ({ of: it }: { of: Withdrawal }) => (
     <span class={`badge ${isAwaited(it) ? "warning" : "ended"}`}>
       {it.refundedInAdvance ? text.refundedInAdvance : text.returnStates[it.status]}
     </span>
-    {it.deduction > 0 && <div class="soft">{text.deducted(money(it.deduction))}</div>}
+    {it.deduction > 0 && <div class="soft">{text.deducted({ amount: money(it.deduction) })}</div>}
   </>
 );
 
@@ -96,7 +96,7 @@ function ReceiptButton({ of: it, done }: Props) {
   return (
     <ConfirmButton
       label={text.takeBack}
-      title={text.takeBackTitle(it.quantity, lineTitleOf(it))}
+      title={text.takeBackTitle({ count: it.quantity, wine: lineTitleOf(it) })}
       keep={text.keep}
       action={receive}
     >

@@ -60,7 +60,7 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
         body: { reason, ...(message && { message }) },
       });
       form.reset();
-      setDone(text.actionDone(text.actions[action!], text.states[after.state]));
+      setDone(text.actionDone({ action: text.actions[action!], state: text.states[after.state] }));
       await reload();
     });
   };
@@ -115,7 +115,11 @@ function Effect({ action, preview, hasCoupon }: EffectProps) {
     <>
       <ol class="preview">
         {action === "CANCEL"
-          ? text.cancelEffects(hasCoupon).map((effect) => <li>{effect}</li>)
+          ? [
+              text.cancelEffects.bottles,
+              ...(hasCoupon ? [text.cancelEffects.coupon] : []),
+              text.cancelEffects.money,
+            ].map((effect) => <li>{effect}</li>)
           : sends.length > 0 && <li>{text.askedAgain}</li>}
         {action === "PAUSE" && <li>{text.pauseDetail}</li>}
         {action === "CANCEL" && <li>{text.customerIsTold}</li>}

@@ -61,7 +61,7 @@ function StageItem({ stage, dueAt }: { stage: Stage; dueAt: string | undefined }
       <p class="number">
         <Since at={stage.from} />
       </p>
-      <span>{asked.length > 1 && text.askedTimes(asked.length)}</span>
+      <span>{asked.length > 1 && text.askedTimes({ count: asked.length })}</span>
     </li>
   );
 }

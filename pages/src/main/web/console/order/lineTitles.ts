@@ -4,7 +4,7 @@ import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { Away, get, Refused } from "../../common/session";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
-type Line = { productId: string; name?: string; nameKo?: string };
+type Line = { productId: string; name?: string };
 
 /** Remembers the request for each wine, so that a list of order lines loads each wine only once. */
 const requests = new Map<string, Promise<void>>();

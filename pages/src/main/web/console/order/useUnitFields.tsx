@@ -4,7 +4,10 @@ import { Field } from "../../common/Field";
 import { useTitles } from "./lineTitles";
 
 /** A number field for each line of an order, and the units that staff have chosen in them. */
-export function useUnitFields(order: Order, labelOf: (wine: string, all: number) => string) {
+export function useUnitFields(
+  order: Order,
+  labelOf: (values: { wine: string; all: number }) => string,
+) {
   const [counts, setCounts] = useState<Record<string, number>>({});
   const titleOf = useTitles(order.lines);
   return {
@@ -12,7 +15,7 @@ export function useUnitFields(order: Order, labelOf: (wine: string, all: number)
       <Field
         key={line.productId}
         type="number"
-        label={labelOf(titleOf(line), line.quantity)}
+        label={labelOf({ wine: titleOf(line), all: line.quantity })}
         min={0}
         max={line.quantity}
         value={counts[line.productId] ?? 0}

@@ -51,10 +51,10 @@ export function BenchPage({ id }: { id: string }) {
   const isOpen = isToGiveOut(order);
   return (
     <Board
-      title={text.packOrder(shortId(id))}
+      title={text.packOrder({ id: shortId(id) })}
       aside={
         <>
-          <a href={slipOf(order)}>{text.printSlips(1)}</a>
+          <a href={slipOf(order)}>{text.printSlips({ count: 1 })}</a>
           <a href={`/console/orders/${id}`}>{text.theOrder}</a>
           <a href={paths.packing}>{text.backToPacking}</a>
         </>
@@ -108,7 +108,7 @@ function Packing({ order, post, isBusy }: Props) {
     const line = lines.find((it) => counts[it.productId] !== it.quantity) ?? lines[0];
     if (!line) return undefined;
     const before = counts[line.productId] ?? 0;
-    if (before === line.quantity) return text.oneTooMany(titleOf(line));
+    if (before === line.quantity) return text.oneTooMany({ wine: titleOf(line) });
     setCounts({ ...counts, [line.productId]: before + 1 });
     return true;
   };
@@ -210,7 +210,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
         {numbers.map((number, index) => (
           <div class="field">
             <label for={`parcel-${index}`}>
-              {index === 0 ? text.trackingNumber : text.furtherParcel(index + 1)}
+              {index === 0 ? text.trackingNumber : text.furtherParcel({ count: index + 1 })}
             </label>
             <input
               class="input tracking-number"
@@ -225,7 +225,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
         ))}
         <div class="row">
           <button class="button primary" aria-disabled={isBusy}>
-            {text.shipParcels(Math.max(1, typed.length))}
+            {text.shipParcels({ count: Math.max(1, typed.length) })}
           </button>
           <button class="button" type="button" onClick={() => setNumbers([...numbers, ""])}>
             {text.anotherParcel}
@@ -249,10 +249,10 @@ function Outcome({ order }: { order: Order }) {
           ? text.cancelledMeanwhile
           : hold && isStopped
             ? text.holdReasons[hold]
-            : text.orderIs(
-                shortId(order.id),
-                refunded ? text.orderRefunded : text.orderStates[status],
-              )}
+            : text.orderIs({
+                id: shortId(order.id),
+                state: refunded ? text.orderRefunded : text.orderStates[status],
+              })}
       </p>
       {shipment && <Parcels of={shipment} />}
       <LeftOut waiting={waiting} after={order} />
@@ -294,7 +294,7 @@ function IfCancelled({ id }: { id: string }) {
   const { data: order } = useLoaded(apiPath("/api/orders/{id}", { id }));
   if (order && order.status !== "CANCELLED" && order.status !== "PREPARING") seen.delete(id);
   return order?.status === "CANCELLED" ? (
-    <p class="notice warning">{text.leftOut(shortId(id))}</p>
+    <p class="notice warning">{text.leftOut({ order: shortId(id) })}</p>
   ) : null;
 }
 

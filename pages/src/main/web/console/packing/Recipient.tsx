@@ -1,5 +1,5 @@
 import type { Order, Store } from "../../common/api";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { Destination, storeOf } from "../order/Destination";
 import { text } from "../text";
 
@@ -18,7 +18,7 @@ export function Recipient({ order, customer, stores }: Props) {
         <div>
           <dt>{text.pickupAt}</dt>
           <dd>
-            {store.name[language]}, {store.address[language]}
+            {localized(store.name)}, {localized(store.address)}
           </dd>
         </div>
       ) : (

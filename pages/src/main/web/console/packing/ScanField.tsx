@@ -40,7 +40,7 @@ export function ScanField({ label, isFocused, onCode }: Props) {
     const orders = found ? found.content.filter(({ id }) => id.endsWith(number)) : [];
     const order = orders.find(({ status }) => status === "PREPARING") ?? orders.at(-1);
     if (order) go(benchOf(order));
-    else setRefusal(onCode ? text.notOfThisOrder(code) : text.noOrderUnder(code));
+    else setRefusal(onCode ? text.notOfThisOrder({ code }) : text.noOrderUnder({ code }));
   };
   const submit = (event: SubmitEvent) => {
     const code = fieldsOf(event)["code"]!.trim();

@@ -43,7 +43,7 @@ export function SlipsPage() {
         {slips ? (
           slips.orders.length > 0 ? (
             <button class="button primary" type="button" onClick={() => void printSlips()}>
-              {text.printSlips(slips.orders.length)}
+              {text.printSlips({ count: slips.orders.length })}
             </button>
           ) : (
             <p>{text.allPacked}</p>

@@ -39,11 +39,11 @@ function Result({ shipped, rows }: Api["ImportedShipments"]) {
   return (
     <>
       <p class={`notice ${left.length > 0 ? "warning" : "success"}`} role="alert">
-        {text.shipped(shipped)}. {unchanged > 0 && text.rowsKnown(unchanged)}{" "}
-        {left.length > 0 && text.rowsLeftOut(left.length)}
+        {text.shipped({ count: shipped })}. {unchanged > 0 && text.rowsKnown({ count: unchanged })}{" "}
+        {left.length > 0 && text.rowsLeftOut({ count: left.length })}
       </p>
       {left.length > 0 && (
-        <Table label={text.rowsLeftOut(left.length)}>
+        <Table label={text.rowsLeftOut({ count: left.length })}>
           <thead>
             <tr>
               {[text.fileRow, text.order, text.why].map((title) => (

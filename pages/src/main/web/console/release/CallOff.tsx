@@ -45,8 +45,8 @@ export function CallOffProgress({ of }: { of: string }) {
     <Section title={text.calledOff}>
       <p class="notice">{data.message}</p>
       <p role="status">
-        {text.callOffCounts(data.cancelled, data.told)}{" "}
-        {!data.finished && text.callOffGoesOn(data.open)}
+        {text.callOffCounts({ cancelled: data.cancelled, told: data.told })}{" "}
+        {!data.finished && text.callOffGoesOn({ open: data.open })}
       </p>
       {data.sent.length > 0 && (
         <>

@@ -198,7 +198,7 @@ function PlannedTier({ of: { tiers = [] } }: { of: SaleEvent }) {
           : text.all,
     );
   const { opensAt } = tiers.at(-1)!;
-  return <p>{words.tier(names.join(", "), `${day(opensAt)} ${time(opensAt)}`)}</p>;
+  return <p>{words.tier({ who: names.join(", "), until: `${day(opensAt)} ${time(opensAt)}` })}</p>;
 }
 
 const LOTTERIES = ["PT1M", "PT2M", "PT5M", "PT10M"];

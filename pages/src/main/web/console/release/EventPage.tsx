@@ -70,11 +70,11 @@ export function EventPage({ id }: { id: string }) {
         </dl>
         <p class="soft">
           {wine && <EventWine event={it} wine={wine} />}
-          {text.opensAt(day(it.startsAt), time(it.startsAt))}{" "}
-          {it.status !== "CLOSED" && text.closesAt(day(it.endsAt), time(it.endsAt))}
+          {text.opensAt({ day: day(it.startsAt), at: time(it.startsAt) })}{" "}
+          {it.status !== "CLOSED" && text.closesAt({ day: day(it.endsAt), at: time(it.endsAt) })}
         </p>
         <CaseNotice of={wine} />
-        {it.missing && <p class="notice danger">{text.missing(it.missing)}</p>}
+        {it.missing && <p class="notice danger">{text.missing({ units: it.missing })}</p>}
         {it.reason && !it.missing && <Runbook section="a-sale-event-is-not-open" />}
         {it.status !== "CLOSED" && (
           <Change
@@ -120,7 +120,7 @@ export function EventPage({ id }: { id: string }) {
         aside={
           audit.data && (
             <span class={audit.data.drift ? "badge danger" : "badge success"}>
-              {text.difference(audit.data.drift)}
+              {text.difference({ units: audit.data.drift })}
             </span>
           )
         }
@@ -252,7 +252,7 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
           class="danger"
           action={() => change("close")}
         >
-          <p>{text.closeDetail(event.waiting)}</p>
+          <p>{text.closeDetail({ waiting: event.waiting })}</p>
         </ConfirmButton>
       )}
       {!event.calledOff && (

@@ -34,7 +34,7 @@ export function EventsPage() {
               <>
                 <span class={`badge ${eventLook(event)}`}>{text.eventStates[event.status]}</span>{" "}
                 {event.missing && (
-                  <span class="badge danger">{text.missingShort(event.missing)}</span>
+                  <span class="badge danger">{text.missingShort({ units: event.missing })}</span>
                 )}
               </>
             ),

@@ -38,7 +38,7 @@ function Group({
   const words = text.review;
   const title =
     shared.length > 0
-      ? words.shared(shared.map((trait) => words.traits[trait]).join(", "))
+      ? words.shared({ traits: shared.map((trait) => words.traits[trait]).join(", ") })
       : words.changed;
   return (
     <>
@@ -76,7 +76,7 @@ function Group({
                   {held ? (
                     <Decision order={id} reload={reload} />
                   ) : clearedBy ? (
-                    words.clearedBy(clearedBy)
+                    words.clearedBy({ name: clearedBy })
                   ) : (
                     text.orderStates[status]
                   )}

@@ -71,7 +71,7 @@ export function Wishes({ event }: { event: SaleEvent }) {
       none={text.noWishes}
       aside={
         event.status === "CLOSED" &&
-        left !== undefined && <span class="soft">{text.forSale(left)}</span>
+        left !== undefined && <span class="soft">{text.forSale({ units: left })}</span>
       }
     />
   );

@@ -70,11 +70,13 @@ export function Ranking({ title, subject, rows, count, rest = [] }: Props) {
       {shown.length < rows.length ? (
         <p>
           <button class="link" type="button" onClick={() => setOpen(true)}>
-            {words.more(rows.length - shown.length)}
+            {words.more({ rows: rows.length - shown.length })}
           </button>
         </p>
       ) : (
-        rows.length < count && <p class="soft">{words.onlyBest(rows.length, count)}</p>
+        rows.length < count && (
+          <p class="soft">{words.onlyBest({ shown: rows.length, all: count })}</p>
+        )
       )}
     </Section>
   );

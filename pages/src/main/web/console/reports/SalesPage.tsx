@@ -44,7 +44,7 @@ function Sales({ path, days, choose }: Props) {
   const isEmpty = report?.counts.customers === 0;
   return (
     <Board
-      title={report?.sale ? words.titleOf(report.sale.name) : text.areas.sales}
+      title={report?.sale ? words.titleOf({ sale: report.sale.name }) : text.areas.sales}
       aside={
         <>
           {!days && <a href={paths.sales}>{words.allSales}</a>}

@@ -4,8 +4,9 @@ import type { Api } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
+import { textOf } from "../textOf";
 import {
-  BothLanguages,
+  AllLanguages,
   Check,
   Choice,
   countryOptions,
@@ -15,7 +16,7 @@ import {
   EditButton,
 } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
-import { type Settings, textOf } from "./values";
+import type { Settings } from "./values";
 
 const words = text.settings;
 
@@ -126,9 +127,9 @@ function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
       <input type="hidden" name="stores" value={stores.map(({ id }) => id).join()} />
       {stores.map((store, index) => (
         <fieldset key={store.id} class="stack store">
-          <legend>{words.store(index + 1)}</legend>
+          <legend>{words.store({ number: index + 1 })}</legend>
           {(["name", "address", "hours"] as const).map((it) => (
-            <BothLanguages
+            <AllLanguages
               name={`${store.id}.${it}`}
               label={words.storeFields[it]}
               value={store[it]}

@@ -2,6 +2,7 @@ import { apiPath } from "../../common/apiPath";
 import { countryName } from "../../common/address";
 import type { Api } from "../../common/api";
 import { duration, money, secondsOf } from "../../common/format";
+import { languages, type ByLanguage } from "../../common/language";
 import { text } from "../text";
 import type { SectionName, SettingsChange } from "./values";
 
@@ -48,10 +49,11 @@ function Value({ section, field, of }: { section: SectionName; field: string; of
   return <>{inWords(field, of)}</>;
 }
 
-const both = ({ ko, en }: Api["Translations"]) => (ko === en ? en : `${ko} / ${en}`);
+const versions = (of: ByLanguage) =>
+  [...new Set(languages.flatMap((it) => of[it] ?? []))].join(" / ");
 
 const storeInWords = ({ name, address, hours, licence, closed }: Api["PickupStore"]) =>
-  `${both(name)} (${[both(address), both(hours), licence, closed && words.closed].filter(Boolean).join("; ")})`;
+  `${versions(name)} (${[versions(address), versions(hours), licence, closed && words.closed].filter(Boolean).join("; ")})`;
 
 function inWords(field: string, value: unknown): string {
   if (value === undefined) return words.none;
@@ -72,7 +74,7 @@ function inWords(field: string, value: unknown): string {
     case "stores":
       return (value as Api["PickupStore"][]).map(storeInWords).join(", ") || words.none;
     case "intro":
-      return both(value as Api["Translations"]);
+      return versions(value as Api["Translations"]);
     case "adultCheck":
       return words.adultChecks[value as Api["AgeRule"]["adultCheck"]];
     default:

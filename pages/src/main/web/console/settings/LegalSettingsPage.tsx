@@ -1,9 +1,9 @@
 import type { Api } from "../../common/api";
 import { useLoaded } from "../../common/useLoaded";
 import { text } from "../text";
-import { BothLanguages } from "./controls";
+import { AllLanguages } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
-import { textOf } from "./values";
+import { textOf } from "../textOf";
 
 const words = text.settings;
 
@@ -43,11 +43,11 @@ function Wording({ kind, published }: Props) {
       ) : (
         <p>
           <a href={`/${kind}`} target="_blank">
-            {words.inForce(inForce.version)}
+            {words.inForce({ name: inForce.version })}
           </a>
         </p>
       )}
-      <BothLanguages
+      <AllLanguages
         name="text"
         label={words.wording}
         value={inForce.text}

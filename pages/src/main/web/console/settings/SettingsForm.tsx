@@ -104,7 +104,7 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
         </div>
         {isOutdated && !isBusy ? (
           <div class="notice warning stack" role="alert">
-            <p>{words.changedMeanwhile(newer.changedByName)}</p>
+            <p>{words.changedMeanwhile({ name: newer.changedByName })}</p>
             <Differences of={newer} />
             <div class="row">
               <button class="button" type="button" onClick={() => setEdited(undefined)}>
@@ -121,7 +121,9 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
           </button>
           <p role="status">{isSaved && text.saved}</p>
           {last && (
-            <p class="soft push">{words.lastChange(last.changedByName, deadline(last.at))}</p>
+            <p class="soft push">
+              {words.lastChange({ name: last.changedByName, when: deadline(last.at) })}
+            </p>
           )}
         </div>
       </form>
@@ -136,7 +138,9 @@ function Refusal({ of: problem, section }: { of: Problem | undefined; section: S
   const fields = new Set(problem.errors.map(({ field }) => field.split(/[.[]/)[1] ?? field));
   return (
     <p class="notice danger" role="alert">
-      {[...fields].map((name) => advice[name] ?? words.check(labelOf(section, name))).join(" ")}
+      {[...fields]
+        .map((name) => advice[name] ?? words.check({ label: labelOf(section, name) }))
+        .join(" ")}
     </p>
   );
 }

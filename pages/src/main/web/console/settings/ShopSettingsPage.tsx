@@ -10,9 +10,10 @@ import { useAction } from "../../common/useAction";
 import { scaled } from "../scaled";
 import { FileField } from "../stock/FileField";
 import { text } from "../text";
-import { BothLanguages, Check, Choice, countryOptions, EditButton, type Option } from "./controls";
+import { textOf } from "../textOf";
+import { AllLanguages, Check, Choice, countryOptions, EditButton, type Option } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
-import { type Settings, textOf, type View } from "./values";
+import { type Settings, type View } from "./values";
 
 const words = text.settings;
 const CURRENCIES = new Intl.DisplayNames(language, { type: "currency" });
@@ -87,7 +88,7 @@ function LookFields({ look }: { look: Settings["look"] }) {
           </Check>
         </div>
       </div>
-      <BothLanguages name="intro" label={labels.intro} value={look.intro} rows={3} />
+      <AllLanguages name="intro" label={labels.intro} value={look.intro} rows={3} />
       <div class="side-by-side">
         <Picture name="logo" saved={look.logo} sideMax={512} />
         <Picture name="picture" saved={look.picture} sideMax={1600} />

@@ -1,10 +1,9 @@
 import type { ComponentChildren, SelectHTMLAttributes } from "preact";
 import { useId, useState } from "preact/hooks";
 import { countryName } from "../../common/address";
-import type { Api } from "../../common/api";
 import { Field } from "../../common/Field";
 import { secondsOf } from "../../common/format";
-import { language } from "../../common/language";
+import { language, languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 
 type CheckProps = { name: string; isChecked: boolean; children: ComponentChildren };
@@ -69,19 +68,19 @@ export const countryOptions = (codes: string[]) =>
 type TextProps = {
   name: string;
   label: string;
-  value: Api["Translations"] | undefined;
+  value: ByLanguage | undefined;
   rows?: number;
   maxLength?: number;
   isRequired?: boolean;
 };
 
-/** A text in both languages, as the fields `name.ko` and `name.en`. */
-export function BothLanguages(props: TextProps) {
+/** A text in each language, as the fields that `textOf` reads. */
+export function AllLanguages(props: TextProps) {
   const { name, label, value, rows, maxLength = 400, isRequired = false } = props;
   const id = useId();
   return (
     <div class="side-by-side">
-      {(["ko", "en"] as const).map((it) => {
+      {languages.map((it) => {
         const title = `${label} (${languageName(it)})`;
         const input = {
           name: `${name}.${it}`,

@@ -30,7 +30,7 @@ export function ImportPreview({ of: preview, isBusy, onImport }: Props) {
       {toStore > 0 && (
         <div class="row">
           <button class="button primary" type="button" aria-disabled={isBusy} onClick={onImport}>
-            {words.importNow(toStore)}
+            {words.importNow({ wines: toStore })}
           </button>
           {leftOut > 0 && <span class="soft">{words.correctLater}</span>}
         </div>
@@ -42,7 +42,7 @@ export function ImportPreview({ of: preview, isBusy, onImport }: Props) {
 function NewWines({ of: rows, total }: { of: Example[]; total: number }) {
   const words = text.wineImport;
   const { shown, more } = useFirstRows(rows);
-  const title = words.newWines(shown.length, total);
+  const title = words.newWines({ shown: shown.length, total });
   const columns = [
     "name",
     "producer",
@@ -85,7 +85,7 @@ function NewWines({ of: rows, total }: { of: Example[]; total: number }) {
 
 function Changes({ of: rows, total }: { of: Example[]; total: number }) {
   const { shown, more } = useFirstRows(rows);
-  const title = text.wineImport.changedWines(shown.length, total);
+  const title = text.wineImport.changedWines({ shown: shown.length, total });
   return (
     <>
       <h3>{title}</h3>

@@ -43,7 +43,7 @@ export function ImportProgress({ job, isOwn, onStop }: Props) {
       <div class="stack import-progress">
         <progress aria-label={words.progress} value={stored} max={stored + job.waiting} />
         <div class="row">
-          <span>{words.running(stored, stored + job.waiting)}</span>
+          <span>{words.running({ stored, total: stored + job.waiting })}</span>
           <button class="button" type="button" aria-disabled={isBusy} onClick={() => void stop()}>
             {words.stop}
           </button>
@@ -58,8 +58,8 @@ export function ImportProgress({ job, isOwn, onStop }: Props) {
         class={isOwn ? `notice ${job.leftOut + job.waiting > 0 ? "warning" : "success"}` : "soft"}
         role="status"
       >
-        {!isOwn && words.latest(deadline(job.startedAt))} {words.done(job)}{" "}
-        {job.waiting > 0 && words.stopped(job.waiting)}
+        {!isOwn && words.latest({ at: deadline(job.startedAt) })} {words.done(job)}{" "}
+        {job.waiting > 0 && words.stopped({ rows: job.waiting })}
       </p>
       {!showsRows && job.leftOut > 0 && (
         <div class="row">

@@ -1,16 +1,17 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { number } from "../../common/format";
+import { fill } from "../../messages";
 import { Table } from "../Board";
 import { Choice, type Option } from "../settings/controls";
 import { text } from "../text";
+import { IMPORT_LABELS } from "./fieldLabels";
 import { useFirstRows } from "./useFirstRows";
 
 type Row = Api["RemarkedRow"];
 type Remark = Api["ImportRemark"];
 
-export const labelOf = (field: string) =>
-  (text.wineImport.fields as Record<string, string>)[field] ?? field;
+export const labelOf = (field: string) => IMPORT_LABELS[field] ?? field;
 
 /** Lists the rows that are left out, and then those that are imported with a warning. */
 export function ImportRemarks({ of: rows }: { of: Row[] }) {
@@ -28,7 +29,7 @@ export function ImportRemarks({ of: rows }: { of: Row[] }) {
  * Lists rows with their remarks. The rows can be filtered by reason, because thousands of them may
  * have the same one.
  */
-function Remarks({ title, rows }: { title: (count: number) => string; rows: Row[] }) {
+function Remarks({ title, rows }: { title: (values: { count: number }) => string; rows: Row[] }) {
   const words = text.wineImport;
   const [reason, setReason] = useState("");
   const { shown, more } = useFirstRows(
@@ -43,7 +44,7 @@ function Remarks({ title, rows }: { title: (count: number) => string; rows: Row[
     .map(([it, count]): Option => [it, `${it} (${number(count)})`]);
   return (
     <>
-      <h3>{title(rows.length)}</h3>
+      <h3>{title({ count: rows.length })}</h3>
       {reasons.length > 1 && (
         <>
           <p class="soft">{reasons.map(([, label]) => label).join(" · ")}</p>
@@ -56,7 +57,7 @@ function Remarks({ title, rows }: { title: (count: number) => string; rows: Row[
           </div>
         </>
       )}
-      <Table label={title(rows.length)}>
+      <Table label={title({ count: rows.length })}>
         <thead>
           <tr>
             {[text.fileRow, text.wine, text.why].map((label) => (
@@ -96,5 +97,5 @@ function sentenceOf({ field, code, value, message }: Remark) {
   const { remarks, allowed } = text.wineImport;
   const rule =
     code === "INVALID" ? ((allowed as Record<string, string>)[field] ?? `(${message})`) : "";
-  return `${remarks[code].sentence(value)} ${rule}`;
+  return `${fill(remarks[code].sentence, { value })} ${rule}`;
 }

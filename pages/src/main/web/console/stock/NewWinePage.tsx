@@ -1,7 +1,15 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Api, Term, Wine } from "../../common/api";
+import type { Api, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { fieldsOf, type Fields } from "../../common/Field";
+import {
+  fieldIn,
+  language,
+  languages,
+  translationOf,
+  type ByLanguage,
+  type Language,
+} from "../../common/language";
 import { postOnce } from "../../common/postOnce";
 import { ProductCard } from "../../common/ProductCard";
 import { useAction } from "../../common/useAction";
@@ -13,6 +21,8 @@ import { goWith } from "../Outcome";
 import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
+import { byLanguage } from "../textOf";
+import { translationFields } from "./fieldLabels";
 import { changesOf, WineFields } from "./WineFields";
 import { titleOf } from "../../common/wineTexts";
 import { sizeOf } from "../../common/pictures";
@@ -37,7 +47,7 @@ const nextVintageOf = (wine: Wine): Wine => ({
   vintage: wine.vintage && wine.vintage + 1,
   sku: null,
   tastingNote: null,
-  tastingNoteKo: null,
+  ...Object.fromEntries(translationFields("tastingNote").map((field) => [field, null])),
   scores: [],
   lwin: wine.lwin?.slice(0, 7) ?? null,
 });
@@ -59,7 +69,7 @@ function NewWine({ original }: { original: Wine | undefined }) {
       const wine = await postOnce("/api/products", body);
       goWith(
         `${paths.stock}/${wine.id}`,
-        (body.forSale ? text.wineAdded : text.wineAddedOffSale)(titleOf(wine)),
+        (body.forSale ? text.wineAdded : text.wineAddedOffSale)({ wine: titleOf(wine) }),
       );
     });
   };
@@ -67,7 +77,7 @@ function NewWine({ original }: { original: Wine | undefined }) {
     <Board title={text.areas.newWine} aside={<a href={paths.stock}>{text.manyWines}</a>}>
       <Section title={text.wine} span={7}>
         <form class="stack" ref={form} onInput={read} onSubmit={add}>
-          {original && <p class="notice">{text.copyOf(titleOf(original))}</p>}
+          {original && <p class="notice">{text.copyOf({ wine: titleOf(original) })}</p>}
           <WineFields wine={original && nextVintageOf(original)} terms={terms} isNew />
           <label class="check">
             <input type="checkbox" name="forSale" defaultChecked={original?.forSale ?? true} />
@@ -98,17 +108,21 @@ function NewWine({ original }: { original: Wine | undefined }) {
 function draftOf(typed: Fields, terms: Api["Terms"] | undefined): Wine {
   const entered = changesOf(typed) as Partial<Wine> & { initialStock?: number };
   const { country = "", region = "", initialStock = 1 } = entered;
-  const localized = (to: keyof Term) => ({
+  const namesIn = (to: Language) => ({
     country: translated(country, terms?.countries, to) || messages.shelf.country,
     region: translated(region, terms?.regions, to),
     grapes: [],
     pairings: [],
     critics: [],
   });
-  const { name = text.name, producer = text.producer, nameKo, producerKo } = entered;
+  const { name = text.name, producer = text.producer } = entered;
   return {
     title: draftTitle(producer, name, entered),
-    titleKo: draftTitle(producerKo ?? producer, nameKo ?? name, entered),
+    [fieldIn(language, "title")]: draftTitle(
+      translationOf(entered, "producer") ?? producer,
+      translationOf(entered, "name") ?? name,
+      entered,
+    ),
     name,
     producer,
     type: "RED",
@@ -117,7 +131,7 @@ function draftOf(typed: Fields, terms: Api["Terms"] | undefined): Wine {
     ...entered,
     forSale: !!typed["forSale"],
     available: typed["forSale"] ? initialStock : 0,
-    localized: { en: localized("en"), ko: localized("ko") },
+    localized: byLanguage(namesIn),
   } as Wine;
 }
 
@@ -136,14 +150,15 @@ function draftTitle(
 }
 
 /** The drawn bottle depends on the English names. */
-const translated = (names: string, terms: Term[] = [], to: keyof Term) =>
+const translated = (names: string, terms: ByLanguage[] = [], to: Language) =>
   names
     .split(",")
     .map((name) => name.trim())
     .filter(Boolean)
     .map(
       (name) =>
-        terms.find(({ en, ko }) => ko === name || en.toLowerCase() === name.toLowerCase())?.[to] ??
-        name,
+        terms.find((term) =>
+          languages.some((it) => term[it]?.toLowerCase() === name.toLowerCase()),
+        )?.[to] ?? name,
     )
     .join(", ");

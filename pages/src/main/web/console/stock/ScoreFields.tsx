@@ -1,7 +1,7 @@
 import { useId, useState } from "preact/hooks";
 import type { Api, Term } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { text } from "../text";
 
 type Score = Api["Score"];
@@ -48,7 +48,7 @@ export function ScoreFields({ scores, critics }: { scores: Score[]; critics: Ter
       <p class="soft">{text.scoresHint}</p>
       <datalist id={list}>
         {critics.map((critic) => (
-          <option value={critic[language]} />
+          <option value={localized(critic)} />
         ))}
       </datalist>
     </>
@@ -62,7 +62,7 @@ function ScoreLine({ line, score, list, onCritic }: LineProps) {
   const [outOf, setOutOf] = useState(String(score?.outOf ?? 100));
   const name = PREFIX + line;
   return (
-    <div class="score-fields" role="group" aria-label={text.scoreNumber(line + 1)}>
+    <div class="score-fields" role="group" aria-label={text.scoreNumber({ place: line + 1 })}>
       <Field
         name={`${name}.critic`}
         label={text.critic}

@@ -114,7 +114,7 @@ export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
             <span class={status === "FAILED" ? "badge danger" : "badge"}>
               {text.factoryStates[status]}
             </span>{" "}
-            {attempts > 1 && text.time(attempts)}
+            {attempts > 1 && text.time({ count: attempts })}
             {lastError && status !== "FULFILLED" && (
               <span class="soft" lang="en">
                 <br />

@@ -4,17 +4,19 @@ import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field, fieldsOf } from "../../common/Field";
 import { number } from "../../common/format";
-import { language } from "../../common/language";
+import { localized, translations, type ByLanguage, type Language } from "../../common/language";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { forgetAnswers, useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import { FileFailure } from "../FileFailure";
+import { languageName } from "../languageName";
 import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
+import { byLanguage } from "../textOf";
 import { namesIn } from "./WineFields";
 
 type OwnTerm = Api["OwnTerm"];
@@ -84,7 +86,7 @@ const MissingTerms = ({ edit }: Edit) => (
           <button
             class="button"
             type="button"
-            onClick={() => edit({ kind, [/\p{Script=Hangul}/u.test(name) ? "ko" : "en"]: name })}
+            onClick={() => edit({ kind, [languageOf(name)]: name })}
           >
             {words.translate}
           </button>
@@ -104,8 +106,10 @@ const OwnTerms = ({ edit, changed }: Edit & Changed) => (
     path={apiPath("/api/products/terms/own", { size: 20 })}
     idOf={({ id }) => id}
     columns={[
-      { title: words.en, cell: ({ en }) => en },
-      { title: words.ko, cell: ({ ko }) => ko },
+      ...["en" as const, ...translations].map((it) => ({
+        title: labelOf(it),
+        cell: (term: ByLanguage) => term[it],
+      })),
       { title: words.kind, cell: ({ kind }) => words.kinds[kind] },
       {
         title: text.action,
@@ -116,11 +120,11 @@ const OwnTerms = ({ edit, changed }: Edit & Changed) => (
             </button>
             <ConfirmButton
               label={text.undo.delete}
-              title={text.undo.title(term[language])}
+              title={text.undo.title({ name: localized(term) })}
               keep={text.keep}
               action={async () => {
                 await call("DELETE", apiPath("/api/products/terms/own/{id}", { id: term.id }));
-                changed(text.undo.done(term[language]));
+                changed(text.undo.done({ name: localized(term) }));
               }}
             >
               <p>{words.deleteDetail}</p>
@@ -135,6 +139,20 @@ const OwnTerms = ({ edit, changed }: Edit & Changed) => (
   />
 );
 
+const labelOf = (code: Language) => words.in({ code, language: languageName(code) });
+
+/** The writing systems that are a mixture of Unicode's scripts, or a part of one. */
+const SCRIPTS: Record<string, string> = { Kore: "Hang", Jpan: "Kana", Hans: "Hani", Hant: "Hani" };
+
+/** Guesses the language of a name from its letters. Latin letters count as English. */
+const languageOf = (name: string) =>
+  translations.find((it) => {
+    const { script = "Latn" } = new Intl.Locale(it).maximize();
+    return (
+      script !== "Latn" && new RegExp(`\\p{Script=${SCRIPTS[script] ?? script}}`, "u").test(name)
+    );
+  }) ?? "en";
+
 function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: boolean } & Changed) {
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
@@ -143,15 +161,28 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
   const { isBusy, problem, run } = useAction();
   useEffect(() => {
     if (takesFocus)
-      form.current!.querySelector<HTMLElement>(draft.en ? "[name=ko]" : "[name=en]")!.focus();
+      form
+        .current!.querySelector<HTMLElement>(`[name=${(draft.en && translations[0]) || "en"}]`)!
+        .focus();
   }, []);
 
   const save = (event: SubmitEvent) => {
-    const { en = "", ko = "", others = "", under = "" } = fieldsOf(event);
-    const body = { kind, en, ko, others: namesIn(others), ...(under.trim() && { under }) };
+    const fields = fieldsOf(event);
+    const { others = "", under = "" } = fields;
+    const body = {
+      kind,
+      ...byLanguage((it) => fields[it]!),
+      others: namesIn(others),
+      ...(under.trim() && { under }),
+    };
     void run(async () => {
       const term = await call("PUT", "/api/products/terms/own", { body });
-      changed(words.saved(term.en, term.ko));
+      changed(
+        words.saved({
+          name: term.en,
+          translations: translations.map((it) => (term as ByLanguage)[it]).join(", "),
+        }),
+      );
     });
   };
 
@@ -173,14 +204,23 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
       {/* A term is saved under its English name, so another name would make a second term. */}
       <Field
         name="en"
-        label={words.en}
+        label={labelOf("en")}
         hint={words.enHint}
         maxLength={60}
         defaultValue={draft.en ?? ""}
         readOnly={!!draft.id}
         required
       />
-      <Field name="ko" label={words.ko} maxLength={60} defaultValue={draft.ko ?? ""} required />
+      {translations.map((it) => (
+        <Field
+          key={it}
+          name={it}
+          label={labelOf(it)}
+          maxLength={60}
+          defaultValue={(draft as ByLanguage)[it] ?? ""}
+          required
+        />
+      ))}
       <Field
         name="others"
         label={words.others}
@@ -200,7 +240,7 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
       )}
       <datalist id={`${id}-listed`}>
         {listed?.map((term) => (
-          <option value={term[language]} />
+          <option value={localized(term)} />
         ))}
       </datalist>
       <FileFailure of={problem} />

@@ -39,7 +39,9 @@ export function WineChoice({
         type="search"
         label={text.findWine}
         placeholder={text.wineSearchHint}
-        {...(total > matches.length && { hint: text.firstOfWines(matches.length, total) })}
+        {...(total > matches.length && {
+          hint: text.firstOfWines({ shown: matches.length, total }),
+        })}
         onInput={({ currentTarget }) => setWords(currentTarget.value)}
         // Otherwise Enter sends the form.
         onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
@@ -58,7 +60,7 @@ export function WineChoice({
           }
         >
           <option value="" disabled>
-            {text.chooseWine(total)}
+            {text.chooseWine({ count: total })}
           </option>
           {wines.map((wine) => (
             <option key={wine.id} value={wine.id}>
@@ -69,7 +71,7 @@ export function WineChoice({
         {/* A narrow list cuts off the end of the title, which has the vintage and the size. */}
         <p class="hint" id="chosen-wine">
           {current &&
-            `${titleOf(current)}, ${money(current.price)}, ${!current.forSale ? messages.shelf.offSale : text.forSale(current.available)}`}
+            `${titleOf(current)}, ${money(current.price)}, ${!current.forSale ? messages.shelf.offSale : text.forSale({ units: current.available })}`}
         </p>
       </div>
       <CaseNotice of={current} />

@@ -1,10 +1,19 @@
 import { useId, useState } from "preact/hooks";
 import type { Api, Term, Wine, WineType } from "../../common/api";
 import { Field } from "../../common/Field";
-import { language } from "../../common/language";
+import {
+  fieldIn,
+  language,
+  languages,
+  localized,
+  translationOf,
+  translations,
+  type ByLanguage,
+} from "../../common/language";
 import { messages } from "../../messages";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
+import { TRANSLATED, translationFields, translationLabel } from "./fieldLabels";
 import { ScoreFields, splitScores } from "./ScoreFields";
 
 const NUMBERS = [
@@ -19,11 +28,8 @@ const NUMBERS = [
 ];
 
 const REMOVABLE = [
-  "nameKo",
-  "producerKo",
-  "descriptionKo",
+  ...TRANSLATED.flatMap(translationFields),
   "tastingNote",
-  "tastingNoteKo",
   "sku",
   "barcode",
   "abv",
@@ -63,6 +69,12 @@ type Props = { wine: Wine | undefined; terms: Terms | undefined; isNew?: boolean
 /** The fields of a new or existing wine. Fields that most wines do not need are folded away. */
 export function WineFields({ wine, terms, isNew = false }: Props) {
   const { facts } = messages.wine;
+  const translated = (field: string, label: string) =>
+    translations.map((it) => ({
+      name: fieldIn(it, field),
+      label: translationLabel(label, it),
+      defaultValue: (wine && translationOf(wine, field, it)) ?? "",
+    }));
   return (
     <>
       <div class="wine-fields">
@@ -74,13 +86,9 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
           defaultValue={wine?.name}
           required
         />
-        <Field
-          name="nameKo"
-          label={text.inKorean(text.name)}
-          hint={text.optional}
-          maxLength={200}
-          defaultValue={wine?.nameKo ?? ""}
-        />
+        {translated("name", text.name).map((field) => (
+          <Field key={field.name} {...field} hint={text.optional} maxLength={200} />
+        ))}
         <Field
           name="producer"
           label={text.producer}
@@ -88,13 +96,9 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
           defaultValue={wine?.producer}
           required
         />
-        <Field
-          name="producerKo"
-          label={text.inKorean(text.producer)}
-          hint={text.optional}
-          maxLength={200}
-          defaultValue={wine?.producerKo ?? ""}
-        />
+        {translated("producer", text.producer).map((field) => (
+          <Field key={field.name} {...field} hint={text.optional} maxLength={200} />
+        ))}
         <div class="field">
           <label for="type">{facts.type}</label>
           <select class="input" id="type" name="type">
@@ -174,11 +178,9 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             label={text.description}
             defaultValue={wine?.description ?? ""}
           />
-          <Field
-            name="descriptionKo"
-            label={text.inKorean(text.description)}
-            defaultValue={wine?.descriptionKo ?? ""}
-          />
+          {translated("description", text.description).map((field) => (
+            <Field key={field.name} {...field} />
+          ))}
           <Field name="sku" label={text.sku} maxLength={60} defaultValue={wine?.sku ?? ""} />
           <Field
             name="barcode"
@@ -197,12 +199,14 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
         <summary>{text.tastingFields}</summary>
         <div class="stack">
           <div class="wine-fields">
-            <Note name="tastingNote" label={facts.tastingNote} value={wine?.tastingNote} />
             <Note
-              name="tastingNoteKo"
-              label={text.inKorean(facts.tastingNote)}
-              value={wine?.tastingNoteKo}
+              name="tastingNote"
+              label={facts.tastingNote}
+              defaultValue={wine?.tastingNote ?? ""}
             />
+            {translated("tastingNote", facts.tastingNote).map((field) => (
+              <Note key={field.name} {...field} />
+            ))}
           </div>
           <Listed
             name="pairings"
@@ -218,9 +222,9 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
   );
 }
 
-type NoteProps = { name: string; label: string; value: string | null | undefined };
+type NoteProps = { name: string; label: string; defaultValue: string };
 
-function Note({ name, label, value }: NoteProps) {
+function Note({ name, label, defaultValue }: NoteProps) {
   const id = useId();
   return (
     <div class="field">
@@ -231,7 +235,7 @@ function Note({ name, label, value }: NoteProps) {
         name={name}
         rows={4}
         maxLength={4000}
-        defaultValue={value ?? ""}
+        defaultValue={defaultValue}
       />
     </div>
   );
@@ -264,12 +268,15 @@ function Listed({ value = "", terms = [], ...field }: ListedProps) {
       />
       <datalist id={list}>
         {terms.map((term) => (
-          <option value={before + term[language]} label={term[language === "ko" ? "en" : "ko"]} />
+          <option value={before + localized(term)} label={otherNamesOf(term)} />
         ))}
       </datalist>
     </>
   );
 }
+
+const otherNamesOf = (term: ByLanguage) =>
+  languages.flatMap((it) => (it !== language && term[it]) || []).join(", ");
 
 type AmountProps = {
   name: string;

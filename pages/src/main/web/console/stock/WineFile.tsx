@@ -10,6 +10,7 @@ import { FileFailure } from "../FileFailure";
 import { FileImport, type ChosenFile } from "../FileImport";
 import { Section } from "../Section";
 import { text } from "../text";
+import { IMPORT_LABELS } from "./fieldLabels";
 import { ImportOptions, optionsOf } from "./ImportOptions";
 import { ImportPreview } from "./ImportPreview";
 import { ImportProgress, JOBS } from "./ImportProgress";
@@ -95,7 +96,7 @@ export function WineFile() {
           columnsPath={(query) => apiPath("/api/products/imports/columns", query)}
           label={words.chooseFile}
           hint={words.fileHint}
-          fields={words.fields}
+          fields={IMPORT_LABELS}
           mainFields={MAIN_FIELDS}
           button={words.showPreview}
           action={showPreview}

@@ -149,7 +149,7 @@ export function WinePage({ id }: { id: string }) {
                     await wine.reload();
                   }}
                 >
-                  <p>{text.cutShown(money(wine.data.priceBefore))}</p>
+                  <p>{text.cutShown({ before: money(wine.data.priceBefore) })}</p>
                 </Change>
               )}
               <Change
@@ -182,7 +182,7 @@ function StockBar({ stock }: { stock: Stock }) {
   ];
   return (
     <Section
-      title={text.onHand(stock.onHand)}
+      title={text.onHand({ units: stock.onHand })}
       aside={
         <ul class="legend">
           {parts.map(([label, value, colour]) => (
@@ -198,8 +198,8 @@ function StockBar({ stock }: { stock: Stock }) {
           <i class={`series-${colour}`} style={{ "--value": value }} />
         ))}
       </div>
-      <p class="soft">{text.waitingInQueue(stock.waiting)}</p>
-      {stock.drift !== 0 && <p class="notice danger">{text.drift(stock.drift)}</p>}
+      <p class="soft">{text.waitingInQueue({ orders: stock.waiting })}</p>
+      {stock.drift !== 0 && <p class="notice danger">{text.drift({ units: stock.drift })}</p>}
     </Section>
   );
 }

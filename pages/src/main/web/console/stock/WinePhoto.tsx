@@ -58,7 +58,7 @@ export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<
       <ol class="wine-photos">
         {photos.map((photo, index) => (
           <li class="row" key={photo}>
-            <img src={photo} alt={text.photoNumber(index + 1)} />
+            <img src={photo} alt={text.photoNumber({ place: index + 1 })} />
             {index === 0 ? (
               <span class="soft">{text.isFirstPhoto}</span>
             ) : (

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { accountTexts } from "../../messages/account";
+import { accountTexts } from "../../messages/later";
 import { Page } from "../../common/Page";
 import { member } from "../../common/member";
 
@@ -16,7 +16,7 @@ export function AccountPage(props: { tab: keyof typeof TABS; children: Component
   const current = member.use();
   return (
     <Page title={text.tabs[props.tab]} class="account stack">
-      <h1>{text.title(current?.name ?? "")}</h1>
+      <h1>{text.title({ name: current?.name ?? "" })}</h1>
       <nav class="tabs" aria-label={text.menu}>
         {Object.entries(TABS).map(([tab, href]) => (
           <a href={href} aria-current={tab === props.tab ? "page" : undefined}>

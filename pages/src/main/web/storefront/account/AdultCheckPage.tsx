@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { adultCheckTexts } from "../../messages/adultCheck";
+import { messages } from "../../messages";
+import { adultCheckTexts } from "../../messages/later";
 import { Page } from "../../common/Page";
 import { go, inShop, useQuery } from "../../common/router";
 import { call, refresh } from "../../common/session";
@@ -34,9 +35,9 @@ export function AdultCheckPage() {
   };
   if (!agency.data || hasWindow) return <Unloaded loaded={agency} />;
   return (
-    <Page title={text.title} class="payment">
+    <Page title={messages.adultCheck.title} class="payment">
       <form class="stack" onSubmit={identify}>
-        <h1>{text.title}</h1>
+        <h1>{messages.adultCheck.title}</h1>
         <p>{text.detail}</p>
         <p class="notice warning">{text.test}</p>
         <fieldset class="stack">

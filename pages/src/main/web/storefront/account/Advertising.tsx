@@ -3,7 +3,7 @@ import { Change } from "../../common/Change";
 import { date } from "../../common/format";
 import type { Member } from "../../common/member";
 import { call } from "../../common/session";
-import { advertisingTexts as text } from "../../messages/advertising";
+import { advertisingTexts as text } from "../../messages/later";
 
 /**
  * The checkbox for the consent to advertising, which has to be given separately. It starts ticked
@@ -37,7 +37,7 @@ export function Advertising({ of: member, reload }: { of: Member; reload: () => 
         await reload();
       }}
     >
-      <p>{since ? text.agreedOn(date(since)) : text.notAgreed}</p>
+      <p>{since ? text.agreedOn({ day: date(since) }) : text.notAgreed}</p>
       <AdvertisingConsent isGiven={!!since} />
     </Change>
   );

@@ -9,8 +9,7 @@ import { useQuery } from "../../common/router";
 import { call, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { messages } from "../../messages";
-import { accountTexts } from "../../messages/account";
-import { advertisingTexts as text } from "../../messages/advertising";
+import { accountTexts, advertisingTexts as text, loginTexts } from "../../messages/later";
 import { AdvertisingConsent } from "./Advertising";
 import { OneThing } from "./LinkPages";
 import { NewPassword } from "./NewPassword";
@@ -36,7 +35,7 @@ export function ClaimPage() {
         <Field
           name="email"
           type="email"
-          label={messages.login.email}
+          label={loginTexts.email}
           autocomplete="username"
           required
         />
@@ -68,7 +67,7 @@ function Claim({ token }: { token: string }) {
       <h1>{text.claimLink.title}</h1>
       {account && (
         <form class="stack" onSubmit={(event) => claim(event, account.email)}>
-          <p>{text.claim(account.email)}</p>
+          <p>{text.claim({ email: account.email })}</p>
           <Field
             name="name"
             label={accountTexts.join.name}

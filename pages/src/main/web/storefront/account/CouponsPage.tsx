@@ -1,11 +1,10 @@
 import { useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { accountTexts } from "../../messages/account";
-import { orderTexts } from "../../messages/orders";
+import { accountTexts, orderTexts } from "../../messages/later";
 import type { Campaign, Claim, Coupon, Discount } from "../../common/api";
 import { now } from "../../common/clock";
-import { isInWon, money, number, time, won } from "../../common/format";
+import { day, isInWon, money, number, time } from "../../common/format";
 import { useSecondsLeft } from "../../common/Countdown";
 import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
@@ -137,12 +136,12 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
       <Value of={campaign.discount} />
       <div>
         <h2>{campaign.name}</h2>
-        <p class="soft">{text.terms(campaign)}</p>
+        <p class="soft">{termsOf(campaign)}</p>
         <Failure of={problem} />
       </div>
       {current?.outcome === "WAITING" ? (
         <div class="row">
-          <span class="badge">{orderTexts.orders.inQueue(current.position)}</span>
+          <span class="badge">{orderTexts.orders.inQueue({ position: current.position })}</span>
           <LeaveQueue
             place={apiPath("/api/coupon-campaigns/{campaignId}/claims/me", {
               campaignId: campaign.id,
@@ -155,11 +154,11 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         </div>
       ) : isEarly ? (
         <button class="button primary" type="button" aria-disabled="true">
-          {messages.release.opensAt(time(campaign.validFrom!))}
+          {messages.release.opensAt({ at: time(campaign.validFrom!) })}
         </button>
       ) : (
         <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-          {campaign.remaining > 0 ? text.take : text.joinLine(campaign.waiting + 1)}
+          {campaign.remaining > 0 ? text.take : text.joinLine({ place: campaign.waiting + 1 })}
         </button>
       )}
     </li>
@@ -176,7 +175,7 @@ function Own({ coupon, name, giveBack }: OwnProps) {
       <Value of={coupon.discount} />
       <div>
         <h2>{name}</h2>
-        <p class="soft">{text.terms(coupon)}</p>
+        <p class="soft">{termsOf(coupon)}</p>
         <div class="row">
           <SaveReceipt
             path={apiPath("/api/coupon-campaigns/{campaignId}/claims/me/receipt", {
@@ -219,6 +218,17 @@ function Own({ coupon, name, giveBack }: OwnProps) {
 const Value = ({ of: { type, value } }: { of: Discount }) => (
   <p class="value">
     {type === "PERCENT" || isInWon ? number(value) : money(value)}
-    <small>{type === "PERCENT" ? "%" : isInWon && won}</small>
+    <small>{type === "PERCENT" ? "%" : isInWon && messages.won.unit}</small>
   </p>
 );
+
+function termsOf({ minimumSubtotal, discount, validUntil }: Campaign | Coupon) {
+  const { terms } = accountTexts.coupons;
+  return [
+    minimumSubtotal > 0 && terms.minimum({ amount: money(minimumSubtotal) }),
+    discount.max && terms.maximum({ amount: money(discount.max) }),
+    terms.until({ day: day(validUntil) }),
+  ]
+    .filter(Boolean)
+    .join(", ");
+}

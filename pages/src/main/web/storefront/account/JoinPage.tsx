@@ -1,5 +1,5 @@
 import { messages } from "../../messages";
-import { accountTexts } from "../../messages/account";
+import { accountTexts, loginTexts } from "../../messages/later";
 import { language } from "../../common/language";
 import { Page } from "../../common/Page";
 import { postOnce } from "../../common/postOnce";
@@ -40,12 +40,12 @@ export function JoinPage() {
         <Field
           name="email"
           type="email"
-          label={messages.login.email}
+          label={loginTexts.email}
           autocomplete="username"
           isWrong={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
           required
         />
-        <NewPassword label={messages.login.password} />
+        <NewPassword label={loginTexts.password} />
         <AdvertisingConsent />
         <p class="soft">
           {text.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
@@ -58,7 +58,7 @@ export function JoinPage() {
       <div class="stack aside">
         <h2>{text.memberAlready}</h2>
         <a class="button" href={`/login?${query}`}>
-          {messages.login.title}
+          {loginTexts.title}
         </a>
       </div>
     </Page>

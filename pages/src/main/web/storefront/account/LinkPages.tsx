@@ -1,11 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
-import { messages } from "../../messages";
-import { advertisingTexts } from "../../messages/advertising";
-import { providerTexts } from "../../messages/providers";
-import { accountTexts } from "../../messages/account";
-import { orderTexts } from "../../messages/orders";
+import {
+  accountTexts,
+  advertisingTexts,
+  loginTexts,
+  orderTexts,
+  providerTexts,
+} from "../../messages/later";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call, get, isLoggedIn, refresh } from "../../common/session";
@@ -20,7 +22,7 @@ import { NewPassword } from "./NewPassword";
  * virus scanners open links, too.
  */
 
-const LOGIN = { href: "/login", label: messages.login.title };
+const LOGIN = { href: "/login", label: loginTexts.title };
 
 export const ConfirmPage = () => (
   <OneThing
@@ -72,13 +74,7 @@ export const ForgotPage = () => (
     {...accountTexts.links.forgot}
     action={(_, { email = "" }) => call("POST", "/api/auth/password-resets", { body: { email } })}
   >
-    <Field
-      name="email"
-      type="email"
-      label={messages.login.email}
-      autocomplete="username"
-      required
-    />
+    <Field name="email" type="email" label={loginTexts.email} autocomplete="username" required />
   </OneThing>
 );
 

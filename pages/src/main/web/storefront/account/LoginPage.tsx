@@ -1,11 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
-import { messages } from "../../messages";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { logIn } from "../../common/member";
 import { useAction } from "../../common/useAction";
+import { loginTexts } from "../../messages/later";
 import { ProviderButtons, useProviders } from "./Providers";
 import { Code } from "../../common/SecondFactor";
 
@@ -13,7 +13,7 @@ export function LoginPage() {
   const [query] = useQuery();
   const { isBusy, problem, run } = useAction();
   const providers = useProviders();
-  const text = messages.login;
+  const text = loginTexts;
   const isWrong = problem?.code === "BAD_CREDENTIALS";
   const [needsCode, askForCode] = useState(false);
   useEffect(() => {

@@ -1,4 +1,4 @@
-import { accountTexts } from "../../messages/account";
+import { accountTexts } from "../../messages/later";
 import { Field } from "../../common/Field";
 
 const LENGTH_MIN = 10;
@@ -8,7 +8,7 @@ export const NewPassword = ({ label = accountTexts.join.password }) => (
     name="password"
     type="password"
     label={label}
-    hint={accountTexts.join.passwordHint(LENGTH_MIN)}
+    hint={accountTexts.join.passwordHint({ length: LENGTH_MIN })}
     autocomplete="new-password"
     minLength={LENGTH_MIN}
     maxLength={128}

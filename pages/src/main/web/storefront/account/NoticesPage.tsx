@@ -1,6 +1,6 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { accountTexts } from "../../messages/account";
+import { accountTexts, soldOutTexts } from "../../messages/later";
 import { Label } from "../../common/pictures";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -10,7 +10,6 @@ import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
 import { ReleaseReminders } from "./ReleaseReminders";
 import { titleOf } from "../../common/wineTexts";
-import { soldOutTexts } from "../../messages/shelf";
 
 /** The wines for which the customer gets restock notices, and the reminders of releases. */
 export function NoticesPage() {

@@ -1,11 +1,10 @@
 import { apiPath } from "../../common/apiPath";
+import { LanguageOptions } from "../../common/LanguageOptions";
 import { shop } from "../../common/shop";
 import { messages } from "../../messages";
-import { providerTexts } from "../../messages/providers";
-import { accountTexts } from "../../messages/account";
-import { orderTexts } from "../../messages/orders";
+import { accountTexts, loginTexts, orderTexts, providerTexts } from "../../messages/later";
 import type { Order, Api } from "../../common/api";
-import { speak, type Language } from "../../common/language";
+import { speak } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Change } from "../../common/Change";
@@ -35,7 +34,7 @@ export function ProfilePage() {
     <AccountPage tab="profile">
       {!member.emailConfirmed && (
         <p class="notice warning">
-          {text.confirm(member.email)} <ResendLink />
+          {text.confirm({ email: member.email })} <ResendLink />
         </p>
       )}
       <div class="profile">
@@ -48,7 +47,7 @@ export function ProfilePage() {
                 body: { name, locale: locale as Api["Profile"]["locale"] },
               }),
             );
-            speak(locale as Language);
+            speak(locale!);
             location.reload();
           }}
         >
@@ -62,12 +61,7 @@ export function ProfilePage() {
           <div class="field">
             <label for="locale">{text.language}</label>
             <select class="input" id="locale" name="locale">
-              <option value="ko" lang="ko" selected={member.locale === "ko"}>
-                한국어
-              </option>
-              <option value="en" lang="en" selected={member.locale === "en"}>
-                English
-              </option>
+              <LanguageOptions chosen={member.locale} />
             </select>
           </div>
         </Change>
@@ -83,7 +77,7 @@ export function ProfilePage() {
             <Field
               name="email"
               type="email"
-              label={messages.login.email}
+              label={loginTexts.email}
               autocomplete="email"
               defaultValue={member.email}
               required
@@ -93,7 +87,7 @@ export function ProfilePage() {
         )}
         {hasPassword ? (
           <Change
-            title={messages.login.password}
+            title={loginTexts.password}
             button={text.changePassword}
             action={async (body: Fields<"currentPassword" | "password">) => {
               await call("PATCH", ME, { body });
@@ -105,7 +99,7 @@ export function ProfilePage() {
             <p class="soft">{text.logsOutEverywhere}</p>
           </Change>
         ) : (
-          <SetPassword title={messages.login.password} email={member.email} />
+          <SetPassword title={loginTexts.password} email={member.email} />
         )}
         <Advertising of={member} reload={loaded.reload} />
         <ProviderLinks hasPassword={hasPassword} />

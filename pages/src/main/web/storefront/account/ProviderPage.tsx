@@ -1,8 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { providerTexts as text } from "../../messages/providers";
-import { accountTexts } from "../../messages/account";
+import { accountTexts, loginTexts, providerTexts as text } from "../../messages/later";
 import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
@@ -47,7 +46,7 @@ export function ProviderPage({ provider }: { provider: string }) {
   if (login) return <FirstTime login={login} />;
   const hasFailed = !code || !state || problem;
   return (
-    <Page title={messages.login.title} class="message">
+    <Page title={loginTexts.title} class="message">
       <h1>{hasFailed ? text.cancelled : text.waiting}</h1>
       <Failure of={problem} />
       {hasFailed ? <Back /> : <progress aria-label={text.waiting} />}
@@ -93,7 +92,7 @@ function FirstTime({ login }: { login: Login }) {
         <Field
           name="email"
           type="email"
-          label={messages.login.email}
+          label={loginTexts.email}
           autocomplete="username"
           defaultValue={login.email}
           required
@@ -103,7 +102,7 @@ function FirstTime({ login }: { login: Login }) {
           <Field
             name="password"
             type="password"
-            label={messages.login.password}
+            label={loginTexts.password}
             autocomplete="current-password"
             required
           />
@@ -122,9 +121,9 @@ function FirstTime({ login }: { login: Login }) {
           {isLinking ? text.linkButton : title}
         </button>
         <button class="button" type="button" onClick={() => setLinking(!isLinking)}>
-          {isLinking ? messages.login.join : text.haveAccount}
+          {isLinking ? loginTexts.join : text.haveAccount}
         </button>
-        {isLinking && <a href="/forgot">{messages.login.forgot}</a>}
+        {isLinking && <a href="/forgot">{loginTexts.forgot}</a>}
         <Back />
       </form>
     </Page>

@@ -1,11 +1,11 @@
 import type { Fields } from "../../common/Field";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { providerTexts as text } from "../../messages/providers";
+import { providerTexts as text } from "../../messages/later";
 import type { Api } from "../../common/api";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
-import { language } from "../../common/language";
+import { translationOf } from "../../common/language";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -29,7 +29,7 @@ const SYMBOLS: Record<string, string> = {
 
 Object.assign(messages.problems, text.problems);
 
-const nameOf = (provider: Provider) => (language === "ko" ? provider.nameKo : provider.name);
+const nameOf = (provider: Provider) => translationOf(provider, "name") ?? provider.name;
 
 /**
  * Returns the login providers, or undefined while they are loading. If loading fails, the list is
@@ -66,7 +66,7 @@ export function ProviderButtons({ providers }: { providers: Provider[] }) {
               <path d={SYMBOLS[provider.id]} />
             </svg>
           )}
-          {text.continueWith(nameOf(provider))}
+          {text.continueWith({ provider: nameOf(provider) })}
         </button>
       ))}
       <Failure of={problem} />
@@ -86,7 +86,7 @@ export function ProviderLinks({ hasPassword }: { hasPassword: boolean }) {
     <>
       {[...new Set(links.map(({ provider }) => provider))].map((id) => {
         const provider = providers?.find((it) => it.id === id);
-        const title = text.linked(provider ? nameOf(provider) : id);
+        const title = text.linked({ provider: provider ? nameOf(provider) : id });
         return hasPassword ? (
           <Change
             key={id}

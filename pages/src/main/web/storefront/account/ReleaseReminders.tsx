@@ -1,5 +1,5 @@
 import { apiPath } from "../../common/apiPath";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
 import { Label } from "../../common/pictures";

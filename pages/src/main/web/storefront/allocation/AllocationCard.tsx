@@ -1,7 +1,7 @@
 import { useId, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { OwnAllocation } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, money, time } from "../../common/format";
@@ -26,7 +26,7 @@ export function AllocationCard({ allocation, reload }: Props) {
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
   const text = releaseTexts.allocation;
-  const pack = wine?.packSize;
+  const pack = wine?.packSize ?? 1;
   const isOpen = status === "OPEN";
   const canTake = isOpen && taken < quantity && orders.every(({ paid }) => paid);
 
@@ -40,7 +40,7 @@ export function AllocationCard({ allocation, reload }: Props) {
             <a class="name" href={`/products/${productId}`}>
               {wine ? titleOf(wine) : name}
             </a>
-            <span class="soft"> · {text.price(money(price), pack)}</span>
+            <span class="soft"> · {text.price({ price: money(price), pack })}</span>
           </p>
         </header>
         {isOpen && allocation.message && (
@@ -51,7 +51,7 @@ export function AllocationCard({ allocation, reload }: Props) {
         ) : (
           orders.map((order) => (
             <p key={order.orderId}>
-              {text.order(order.quantity, order.paid, pack)}{" "}
+              {text.order({ count: order.quantity, isPaid: order.paid, pack })}{" "}
               <a href={`/orders/${order.orderId}`}>
                 {order.paid ? releaseTexts.wish.order : text.pay}
               </a>
@@ -61,7 +61,7 @@ export function AllocationCard({ allocation, reload }: Props) {
         {canTake && (
           <Take pack={pack} key={quantity - taken} allocation={allocation} reload={reload} />
         )}
-        {isOpen && <Wish event={eventId} detail={text.wishOrder(pack)} pack={pack} />}
+        {isOpen && <Wish event={eventId} detail={text.wishOrder({ pack })} pack={pack} />}
         {status === "GRANTING" && wished > allocation.granted && <p>{text.wishPending}</p>}
       </div>
     </section>
@@ -77,16 +77,18 @@ const CalledOff = ({ words }: { words: string }) => (
   </>
 );
 
-function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation, pack?: number) {
+function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation, pack: number) {
   const text = releaseTexts.allocation;
   const until = `${longDay(endsAt)}, ${time(endsAt)}`;
   if (calledOff) return text.calledOff;
-  if (status !== "OPEN") return text.ended(until);
-  if (quantity === 0) return text.canWish(until);
-  return taken < quantity ? text.yours(quantity - taken, until, pack) : text.taken(taken, pack);
+  if (status !== "OPEN") return text.ended({ at: until });
+  if (quantity === 0) return text.canWish({ until });
+  return taken < quantity
+    ? text.yours({ count: quantity - taken, until, pack })
+    : text.taken({ count: taken, pack });
 }
 
-function Take({ allocation, reload, pack }: Props & { pack: number | undefined }) {
+function Take({ allocation, reload, pack }: Props & { pack: number }) {
   const { eventId, quantity, taken, price, declined } = allocation;
   const left = quantity - taken;
   const [wanted, setWanted] = useState(left);
@@ -117,7 +119,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number | undefined }
         {left > 1 && (
           <Quantity
             id={id}
-            label={text.howMany(pack)}
+            label={text.howMany({ pack })}
             value={wanted}
             available={left}
             onChange={(next) => setWanted(Math.min(next, left))}
@@ -129,7 +131,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number | undefined }
           aria-disabled={isBusy}
           onClick={() => void run(take)}
         >
-          {text.take(wanted, money(wanted * price), pack)}
+          {text.take({ count: wanted, total: money(wanted * price), pack })}
         </button>
         {!declined && taken === 0 && (
           <button

@@ -1,4 +1,4 @@
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { OwnAllocation } from "../../common/api";
 import { Page } from "../../common/Page";
 import { useLoaded, type Loaded } from "../../common/useLoaded";

@@ -1,6 +1,6 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import { money } from "../../common/format";
 import { Page } from "../../common/Page";
 import { Label } from "../../common/pictures";

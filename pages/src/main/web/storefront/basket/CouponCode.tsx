@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import type { Coupon, PageOf } from "../../common/api";
 import { now } from "../../common/clock";
 import { Field, fieldsOf } from "../../common/Field";
@@ -55,7 +55,7 @@ function whyNot(coupon: Coupon | undefined, own: PageOf<Coupon> | undefined): st
   if (coupon.used) return text.used;
   if (Date.parse(coupon.validUntil) <= now()) return text.expired;
   if (coupon.validFrom && now() < Date.parse(coupon.validFrom)) {
-    return text.notYet(deadline(coupon.validFrom));
+    return text.notYet({ from: deadline(coupon.validFrom) });
   }
-  return text.minimum(money(coupon.minimumSubtotal));
+  return text.minimum({ amount: money(coupon.minimumSubtotal) });
 }

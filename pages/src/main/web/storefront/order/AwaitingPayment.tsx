@@ -41,7 +41,12 @@ export function AwaitingPayment({
   const total = fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total;
 
   useEffect(() => {
-    if (TOLD_AT.includes(seconds)) announce(text.left(seconds));
+    if (TOLD_AT.includes(seconds))
+      announce(
+        seconds < 60
+          ? text.left.seconds({ seconds })
+          : text.left.minutes({ minutes: seconds / 60 }),
+      );
     if (seconds === 0) void reload();
   }, [seconds]);
 
@@ -58,7 +63,7 @@ export function AwaitingPayment({
           ? text.declined
           : isLate
             ? text.lastMinute
-            : (title ?? text.title(bottlesOf(order)))
+            : (title ?? text.title({ count: bottlesOf(order) }))
       }
       hasFields={!order.fulfilment}
     >
@@ -71,8 +76,12 @@ export function AwaitingPayment({
         />
       </div>
       <p>
-        {isDeclined ? text.declinedDetail(due) : isLate ? text.lateDetail(due) : text.detail(due)}
-        {seconds > USUAL_WINDOW && ` ${text.inWords(duration(seconds))}`}
+        {isDeclined
+          ? text.declinedDetail({ due })
+          : isLate
+            ? text.lateDetail({ due })
+            : text.detail({ due })}
+        {seconds > USUAL_WINDOW && ` ${text.inWords({ left: duration(seconds) })}`}
       </p>
       {order.couponCode && order.discount === 0 && <p class="notice">{text.couponLost}</p>}
       {!isDeclined && <Failure of={payment.problem} />}

@@ -6,7 +6,7 @@ import { Failure } from "../../common/Failure";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import { delivery } from "../../messages/delivery";
+import { delivery } from "../../messages/later";
 import { numberOf } from "./facts";
 import type { OrderProps } from "./OrderProps";
 
@@ -47,7 +47,9 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
       {isAsked && open?.length === 0 && <p role="status">{text.none}</p>}
       {open?.map((first) => (
         <div class="notice stack" key={first.id}>
-          <p>{text.offer(numberOf(first), placeIn(first.fulfilment!.address!))}</p>
+          <p>
+            {text.offer({ order: numberOf(first), place: placeIn(first.fulfilment!.address!) })}
+          </p>
           <div class="row">
             <button
               class="button"
@@ -55,7 +57,7 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
               aria-disabled={isBusy}
               onClick={() => void add(first)}
             >
-              {text.add(numberOf(first))}
+              {text.add({ order: numberOf(first) })}
             </button>
           </div>
         </div>

@@ -1,4 +1,4 @@
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import type { OrderLine } from "../../common/api";
 import { money } from "../../common/format";
 import { orderedTitleOf } from "../../common/wineTexts";
@@ -19,7 +19,7 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
       max={max}
       initial={max === line.quantity ? max : 1}
       label={line.quantity === 1 ? text.cancelWine : text.cancelSome}
-      title={text.title(orderedTitleOf(line))}
+      title={text.title({ wine: orderedTitleOf(line) })}
       keep={text.keep}
       isPossible={({ shortfall }) => shortfall === 0}
       action={(units) => cancel(props, { lines: [units] })}
@@ -27,10 +27,10 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
       {({ refund, total, shortfall }) => (
         <p>
           {shortfall > 0
-            ? text.costsMore(money(shortfall))
+            ? text.costsMore({ amount: money(shortfall) })
             : isPaid(order)
-              ? text.paid(money(refund))
-              : text.unpaid(money(total))}
+              ? text.paid({ refund: money(refund) })
+              : text.unpaid({ total: money(total) })}
         </p>
       )}
     </GiveUpButton>

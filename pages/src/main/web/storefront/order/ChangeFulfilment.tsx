@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
-import { delivery } from "../../messages/delivery";
+import { delivery } from "../../messages/later";
 import { Failure } from "../../common/Failure";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";

@@ -1,5 +1,5 @@
 import { apiPath } from "../../common/apiPath";
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import type { Order, OrderLine, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
 import { longDay, money } from "../../common/format";
@@ -34,7 +34,7 @@ export function GiveBack({ order, line, of }: Props) {
     <>
       {requested.map(({ id, quantity }) => (
         <div class="notice stack" key={id}>
-          <p>{text.requested(quantity, line.packSize)}</p>
+          <p>{text.requested({ count: quantity, pack: line.packSize ?? 1 })}</p>
           <button
             class="link"
             type="button"
@@ -54,7 +54,7 @@ export function GiveBack({ order, line, of }: Props) {
           max={left}
           initial={left}
           label={text.button}
-          title={text.title(orderedTitleOf(line))}
+          title={text.title({ wine: orderedTitleOf(line) })}
           keep={text.keep}
           action={async (body) => {
             await call("POST", apiPath("/api/orders/{id}/withdrawals", { id: order.id }), { body });
@@ -63,8 +63,8 @@ export function GiveBack({ order, line, of }: Props) {
         >
           {({ refund }) => (
             <>
-              <p>{text.detail(money(refund))}</p>
-              {until && <p>{text.until(longDay(Date.parse(until) - 1))}</p>}
+              <p>{text.detail({ refund: money(refund) })}</p>
+              {until && <p>{text.until({ day: longDay(Date.parse(until) - 1) })}</p>}
             </>
           )}
         </GiveUpButton>

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import type { Order, OrderLine, Quote } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
@@ -64,10 +64,12 @@ export function GiveUpButton({
       )}
       <div class="stack" role="status">
         {!!quote?.discountLost && (
-          <p class="notice warning">{text.losesCoupon(money(quote.discountLost))}</p>
+          <p class="notice warning">{text.losesCoupon({ discount: money(quote.discountLost) })}</p>
         )}
         {!!quote?.deliveryCostAdded && (
-          <p class="notice warning">{text.losesFreeDelivery(money(quote.deliveryCostAdded))}</p>
+          <p class="notice warning">
+            {text.losesFreeDelivery({ cost: money(quote.deliveryCostAdded) })}
+          </p>
         )}
         {quote && children(quote)}
       </div>

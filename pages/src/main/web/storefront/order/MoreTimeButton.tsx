@@ -17,7 +17,7 @@ export function MoreTimeButton({ order, reload }: OrderProps) {
         "POST",
         apiPath("/api/orders/{id}/payment-extensions", { id: order.id }),
       );
-      announce(text.detail(deadline(later.paymentDueAt!)));
+      announce(text.detail({ due: deadline(later.paymentDueAt!) }));
       await reload();
     });
   return (

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
-import { delivery as text } from "../../messages/delivery";
+import { delivery as text } from "../../messages/later";
 import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { go } from "../../common/router";
@@ -45,7 +45,7 @@ export function OrderAgain({ order }: { order: Order }) {
       <Failure of={problem} />
       {result && (
         <p class="notice" role="alert">
-          {text.notAgain(result.missing.join("; "))}{" "}
+          {text.notAgain({ wines: result.missing.join("; ") })}{" "}
           {result.hasAny && <a href="/basket">{text.restInBasket}</a>}
         </p>
       )}

@@ -1,4 +1,5 @@
-import { orderTexts } from "../../messages/orders";
+import { money } from "../../common/format";
+import { orderTexts } from "../../messages/later";
 import { Page } from "../../common/Page";
 import { Unloaded } from "../Unloaded";
 import { OrderStatus } from "./OrderStatus";
@@ -14,8 +15,8 @@ export function OrderPage({ id }: { id: string }) {
   if (!order) return <Unloaded loaded={loaded} />;
   const text = orderTexts.order;
   return (
-    <Page title={text.title(numberOf(order))} class="order">
-      <h1>{text.title(numberOf(order))}</h1>
+    <Page title={text.title({ id: numberOf(order) })} class="order">
+      <h1>{text.title({ id: numberOf(order) })}</h1>
       <div class="stack wider">
         <OrderStatus order={order} entries={entries} refunds={refunds} reload={reload} />
         {refunds.map(
@@ -23,8 +24,8 @@ export function OrderPage({ id }: { id: string }) {
             (state !== "REFUNDED" || message) && (
               <p key={id} class="notice">
                 {state === "REFUNDED"
-                  ? orderTexts.timeline.refunded(amount)
-                  : text.refunds[state](amount)}{" "}
+                  ? orderTexts.timeline.refunded({ amount: money(amount) })
+                  : text.refunds[state]({ amount: money(amount) })}{" "}
                 {settlement} {message}
               </p>
             ),

@@ -1,7 +1,7 @@
 import { apiPath } from "../../common/apiPath";
-import { messages } from "../../messages";
+import { fill, messages } from "../../messages";
 import type { Order, Refund, TimelineEntry } from "../../common/api";
-import { ordinalEnding } from "../../common/format";
+import { longDay, money, ordinalEnding, time } from "../../common/format";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import { StatusPanel } from "../StatusPanel";
@@ -54,7 +54,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title }: Pro
             {position}
             <small>{ordinalEnding(position)}</small>
           </p>
-          <p>{messages.queue.detail(position)}</p>
+          <p>{messages.queue.detail({ ahead: position - 1 })}</p>
           <div class="row">
             <CancelButton order={order} reload={reload} label={messages.queue.leave} />
           </div>
@@ -78,7 +78,14 @@ export function OrderStatus({ order, entries, refunds = [], reload, title }: Pro
         <StatusPanel title={text.ready.title}>
           {order.pickupCode && <p class="number">{order.pickupCode}</p>}
           <p>{text.ready.detail}</p>
-          {order.pickup && <p>{text.ready.collectBy(order.pickup.collectBy)}</p>}
+          {order.pickup && (
+            <p>
+              {text.ready.collectBy({
+                day: longDay(order.pickup.collectBy),
+                time: time(order.pickup.collectBy),
+              })}
+            </p>
+          )}
           <div class="row">
             <CancelButton order={order} reload={reload} label={text.cancelPaid} />
           </div>
@@ -129,14 +136,14 @@ function Ended({
       {" "}
       <p>
         {" "}
-        {detail} {isPlain && text.money[moneyOf(entries)](order.total)}{" "}
+        {detail} {isPlain && fill(text.money[moneyOf(entries)], { amount: money(order.total) })}{" "}
         {order.discount > 0 && text.couponBack}
       </p>
       {order.cancellationMessage && <p class="notice">{order.cancellationMessage}</p>}
       <div class="row">
         {line && order.lines.length === 1 && (
           <a class="button primary" href={`/products/${line.productId}`}>
-            {wine && wine.available > 0 ? text.orderAgain(wine.available) : text.showWine}
+            {wine && wine.available > 0 ? text.orderAgain({ left: wine.available }) : text.showWine}
           </a>
         )}
         <a class="button" href="/">

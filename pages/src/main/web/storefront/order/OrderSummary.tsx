@@ -1,13 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { delivery } from "../../messages/delivery";
-import { orderTexts } from "../../messages/orders";
+import { delivery, orderTexts } from "../../messages/later";
 import { placeIn } from "../../common/address";
 import type { Order, OrderLine } from "../../common/api";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { CancelLineButton } from "./CancelLineButton";
@@ -85,7 +84,7 @@ export function OrderSummary({ order, reload }: OrderProps) {
           <OrderAgain order={order} />
         </div>
       )}
-      <p class="soft">{text.placed(longDay(order.placedAt), time(order.placedAt))}</p>
+      <p class="soft">{text.placed({ date: longDay(order.placedAt), at: time(order.placedAt) })}</p>
       {order.placedBy && <p class="soft">{delivery.placedByStaff}</p>}
       {order.termsVersion && (
         <p class="soft">
@@ -127,9 +126,9 @@ function Destination({ order }: { order: Order }) {
   if (store)
     return (
       <p>
-        {messages.fulfilment.collectAt(store.name[language])}
+        {messages.fulfilment.collectAt({ store: localized(store.name) })}
         <br />
-        {store.address[language]}, {store.hours[language]}
+        {localized(store.address)}, {localized(store.hours)}
       </p>
     );
   if (!address) return null;
@@ -141,7 +140,7 @@ function Destination({ order }: { order: Order }) {
       {order.fulfilment?.note && (
         <>
           <br />
-          {delivery.noted(order.fulfilment.note)}
+          {delivery.noted({ note: order.fulfilment.note })}
         </>
       )}
     </p>
@@ -160,11 +159,17 @@ function Line({ line, children }: { line: OrderLine; children: ComponentChildren
         </a>
         <p class="soft">
           {line.unitPrice === 0
-            ? messages.units(line.quantity, pack)
-            : orderTexts.order.unitsAt(line.quantity, money(line.unitPrice), pack)}{" "}
+            ? messages.units({ count: line.quantity, pack: pack ?? 1 })
+            : orderTexts.order.unitsAt({
+                count: line.quantity,
+                price: money(line.unitPrice),
+                pack: pack ?? 1,
+              })}{" "}
         </p>
         {line.shownPrice !== undefined && (
-          <p class="notice warning">{orderTexts.order.priceRose(money(line.shownPrice))}</p>
+          <p class="notice warning">
+            {orderTexts.order.priceRose({ before: money(line.shownPrice) })}
+          </p>
         )}
         {children}
       </div>

@@ -1,9 +1,9 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import type { Order } from "../../common/api";
 import { useSecondsLeft } from "../../common/Countdown";
-import { day, money } from "../../common/format";
+import { day, duration, money } from "../../common/format";
 import { useChanges } from "../../common/live";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
@@ -52,10 +52,10 @@ function Row({ order }: { order: Order }) {
       <div>
         <a class="name" href={`/orders/${order.id}`}>
           {wine ? titleOf(wine) : first ? orderedTitleOf(first) : orderTexts.withdrawal.allBack}{" "}
-          {more > 0 && orderTexts.orders.andMore(more)}
+          {more > 0 && orderTexts.orders.andMore({ count: more })}
         </a>
         <p class="soft">
-          {day(order.placedAt)}, {messages.bottles(bottlesOf(order))}
+          {day(order.placedAt)}, {messages.bottles({ count: bottlesOf(order) })}
         </p>
       </div>
       <span>{order.total > 0 && money(order.total)}</span>
@@ -91,9 +91,14 @@ function Badge({ order }: { order: Order }) {
       <span class={`badge ${LOOKS[order.status]}`}>
         <span>
           {seconds > 0
-            ? text.timeLeft(seconds)
+            ? text.timeLeft({
+                time:
+                  seconds >= 3600
+                    ? duration(seconds)
+                    : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`,
+              })
             : order.status === "RESERVED"
-              ? text.inQueue(order.position ?? 1)
+              ? text.inQueue({ position: order.position ?? 1 })
               : text.statuses[order.status]}
         </span>
       </span>

@@ -40,7 +40,7 @@ export function PayButton({ order, total, form }: Props) {
   return (
     <>
       <button class="button primary large" type="button" aria-disabled={isBusy} onClick={pay}>
-        {messages.status.toPay.pay(money(total))}
+        {messages.status.toPay.pay({ amount: money(total) })}
       </button>
       <Failure of={problem} />
     </>

@@ -1,7 +1,7 @@
 import { messages } from "../../messages";
-import { orderTexts } from "../../messages/orders";
+import { orderTexts } from "../../messages/later";
 import type { Order, TimelineEntry } from "../../common/api";
-import { seconds } from "../../common/format";
+import { deadline, money, seconds } from "../../common/format";
 import { language } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { member } from "../../common/member";
@@ -41,14 +41,14 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
   // The amount and the bottles are taken from the entry, which has them as they were at its time,
   // while the order has only the current ones.
   const { amount, bottles } = entry;
-  const withAmount = (words: (amount: number) => string) =>
-    amount === undefined ? entry.detail : words(amount);
+  const withAmount = (words: (values: { amount: string }) => string) =>
+    amount === undefined ? entry.detail : words({ amount: money(amount) });
   const alike = all.filter((other) => other.step === step && other.outcome === outcome);
   switch (`${step} ${outcome}`) {
     case "ORDER DONE":
       return text.placed;
     case "CHECK_STOCK DONE":
-      return bottles === undefined ? entry.detail : text.setAside(bottles);
+      return bottles === undefined ? entry.detail : text.setAside({ count: bottles });
     case "CHECK_STOCK WAITING":
       return text.inQueue;
     case "CHECK_STOCK ENDED":
@@ -64,7 +64,10 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
       // Each extension of the deadline adds an entry. Only the last one is shown.
       if (entry !== alike.at(-1)) return undefined;
       const due = amountDue(entry, all, order);
-      return due === undefined ? entry.detail : text.toPay(due, order.paymentDueAt);
+      if (due === undefined) return entry.detail;
+      return order.paymentDueAt
+        ? text.toPay.by({ amount: money(due), due: deadline(order.paymentDueAt) })
+        : text.toPay.plain({ amount: money(due) });
     }
     case "PAYMENT DONE": {
       const words = [text.approved, undefined, withAmount(text.paid)];
@@ -79,9 +82,12 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
       const isCurrent =
         alike.indexOf(entry) === alike.length - (order.status === "DELIVERED" ? 2 : 1);
       const shipment = isCurrent ? order.shipment : undefined;
-      return text.shipped(
-        shipment && { ...shipment, trackingNumber: numbersOf(shipment).join(", ") },
-      );
+      return shipment
+        ? text.shipped.with({
+            carrier: shipment.carrier,
+            trackingNumber: numbersOf(shipment).join(", "),
+          })
+        : text.shipped.plain;
     }
     case "ADDRESS DONE":
       return text.addressChanged;

@@ -1,11 +1,11 @@
 import { messages } from "../../messages";
-import { aftermathTexts } from "../../messages/aftermath";
+import { aftermathTexts } from "../../messages/later";
 import type { SaleEvent, Statistics } from "../../common/api";
 import { ReceiptCheck } from "./ReceiptCheck";
 import { RushChart } from "./RushChart";
 import { isDrawn } from "./lottery";
 
-type Props = { event: SaleEvent; data: Statistics; pack: number | undefined };
+type Props = { event: SaleEvent; data: Statistics; pack: number };
 
 /** The results of an ended sale event, with the check of its admission log. */
 export function Aftermath({ event, data, pack }: Props) {
@@ -19,20 +19,22 @@ export function Aftermath({ event, data, pack }: Props) {
   return (
     <>
       <section class="stack" aria-labelledby="rush">
-        <h2 id="rush">{text.title(requests, event.quantity, pack)}</h2>
+        <h2 id="rush">{text.title({ count: requests, quantity: event.quantity, pack })}</h2>
         <RushChart series={data.series} />
         <dl class="stats">
           {soldOutAt && (
             <div>
               <dt>{text.untilSoldOut}</dt>
               <dd>
-                {text.seconds(Math.max(1, Math.round((Date.parse(soldOutAt) - start) / 1000)))}
+                {text.seconds({
+                  count: Math.max(1, Math.round((Date.parse(soldOutAt) - start) / 1000)),
+                })}
               </dd>
             </div>
           )}
           <div>
             <dt>{text.paid}</dt>
-            <dd>{messages.units(paid, pack)}</dd>
+            <dd>{messages.units({ count: paid, pack })}</dd>
           </div>
         </dl>
       </section>

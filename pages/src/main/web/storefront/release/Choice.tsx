@@ -1,4 +1,4 @@
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { Order, SaleEvent } from "../../common/api";
 import { unitsOf } from "../order/facts";
 import { Quantity } from "../Quantity";
@@ -11,7 +11,7 @@ type Props = {
   wanted: Wanted;
   limit: number;
   choose: (next: Wanted) => void;
-  pack: number | undefined;
+  pack: number;
 };
 
 /** Asks how many units of a release the customer wants, and whether fewer would do. */
@@ -19,7 +19,7 @@ export const Choice = ({ wanted, limit, choose, pack }: Props) => (
   <>
     <Quantity
       id="quantity"
-      label={releaseTexts.allocation.howMany(pack)}
+      label={releaseTexts.allocation.howMany({ pack })}
       value={wanted.quantity}
       available={limit}
       onChange={(next) => choose({ ...wanted, quantity: Math.min(next, limit) })}

@@ -1,6 +1,6 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { Entry } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { time } from "../../common/format";
@@ -14,7 +14,7 @@ const text = releaseTexts.lot;
 type Props = {
   event: string;
   entry: Extract<Entry, { outcome: "IN_LOTTERY" }>;
-  pack: number | undefined;
+  pack: number;
   reload: () => Promise<unknown>;
 };
 
@@ -23,8 +23,10 @@ export function InLottery({ event, entry, pack, reload }: Props) {
   return (
     <StatusPanel title={text.entered}>
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
-      <p>{text.asked(messages.units(claimsOf(entry.lotReceipt).units, pack))}</p>
-      <p class="soft">{text.stay(time(entry.drawAt))}</p>
+      <p>
+        {text.asked({ units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }) })}
+      </p>
+      <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
       <div class="row">
         <LeaveQueue
           place={apiPath("/api/events/{id}/entries/me", { id: event })}

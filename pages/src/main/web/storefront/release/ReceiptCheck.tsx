@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
 import { milliseconds } from "../../common/format";
 import { get, getText, isLoggedIn } from "../../common/session";
@@ -84,7 +84,7 @@ function Result({ of: verdict }: { of: Verdict }) {
   if ("lot" in verdict) {
     const { state } = verdict.lot;
     return state === "DRAWN" ? (
-      <p class="notice success">{releaseTexts.lot.drawn(verdict.rank, verdict.of)}</p>
+      <p class="notice success">{releaseTexts.lot.drawn({ rank: verdict.rank, of: verdict.of })}</p>
     ) : (
       <p class="notice">{releaseTexts.lot[state]}</p>
     );
@@ -92,7 +92,7 @@ function Result({ of: verdict }: { of: Verdict }) {
   return (
     <div class="notice success stack">
       <p>
-        <strong>{text.right(verdict.mine.number)}</strong>
+        <strong>{text.right({ place: verdict.mine.number })}</strong>
       </p>
       <table class="table">
         <thead>

@@ -51,33 +51,36 @@ export function ReleasePage({ id }: { id: string }) {
   const { confirmedBefore, boughtBefore } = event.safeguards ?? {};
   const isUpcoming = event.status === "SCHEDULED";
   return (
-    <Page title={text.title(titleOf(wine))}>
+    <Page title={text.title({ wine: titleOf(wine) })}>
       <div class="product">
         <div class="bottle">
           <Bottle of={wine} />
           <p class="stock">
             <b>{number(isUpcoming ? event.quantity : event.remaining)}</b>{" "}
-            {isUpcoming ? text.units(wine.packSize) : messages.left(wine.packSize)}
+            {isUpcoming
+              ? text.units({ pack: wine.packSize })
+              : messages.left({ pack: wine.packSize })}
           </p>
         </div>
         <header>
           <h1 class="name">{titleOf(wine)}</h1>
           <p class="soft">
-            {text.terms(
-              money(event.price ?? wine.price),
-              limitOf(event),
-              wine.packSize,
-              isDrawn(event),
-            )}
+            {text.terms({
+              price: money(event.price ?? wine.price),
+              perCustomer: limitOf(event),
+              pack: wine.packSize,
+              isDrawn: isDrawn(event),
+            })}
           </p>
         </header>
         <div class="stack wider">
           {(confirmedBefore || boughtBefore) && (
             <p class="notice">
-              {text.limited(
-                confirmedBefore && `${day(confirmedBefore)} ${time(confirmedBefore)}`,
-                boughtBefore,
-              )}
+              {text.limited({
+                bought: !!boughtBefore,
+                hasDate: !!confirmedBefore,
+                date: confirmedBefore ? `${day(confirmedBefore)} ${time(confirmedBefore)}` : "",
+              })}
             </p>
           )}
           {hasGroup && typeof later === "object" && <later.Invitation to={event} />}
@@ -87,12 +90,12 @@ export function ReleasePage({ id }: { id: string }) {
               {" "}
               {event.tiers?.map(({ grade, groupId, opensAt, quantity }) => (
                 <p class="soft">
-                  {text.tier(
-                    groupId ? "group" : grade === "VIP" ? "vip" : "all",
-                    `${day(opensAt)} ${time(opensAt)}`,
-                    quantity,
-                    wine.packSize,
-                  )}
+                  {text.tier({
+                    who: groupId ? "group" : grade === "VIP" ? "vip" : "all",
+                    when: `${day(opensAt)} ${time(opensAt)}`,
+                    count: quantity ?? 0,
+                    pack: wine.packSize,
+                  })}
                 </p>
               ))}
             </div>

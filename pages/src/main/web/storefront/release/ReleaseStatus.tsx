@@ -117,27 +117,27 @@ function Status({
   const take = () => (isLoggedIn() ? void enter() : logInFirst());
   if (isEarly && isDrawn(event)) {
     return (
-      <StatusPanel title={text.lottery.isOpen(time(opensAt))}>
+      <StatusPanel title={text.lottery.isOpen({ at: time(opensAt) })}>
         <Countdown seconds={secondsLeft} />
         <Failure of={problem} />
         <button class="button primary huge" type="button" aria-disabled={isBusy} onClick={take}>
-          {isLoggedIn() ? text.lottery.enter : messages.login.title}
+          {isLoggedIn() ? text.lottery.enter : messages.layout.signIn}
         </button>
         {choice}
-        <p class="soft">{text.lottery.sameChance(money(total))}</p>
+        <p class="soft">{text.lottery.sameChance({ price: money(total) })}</p>
       </StatusPanel>
     );
   }
   if (!isEarly && (event.status === "SOLD_OUT" || isJustSoldOut)) {
     return (
-      <StatusPanel title={text.soldOut(event.quantity, wine.packSize)} settled>
+      <StatusPanel title={text.soldOut({ count: event.quantity, pack: wine.packSize })} settled>
         {!isJustSoldOut && <Unpaid event={event} />}
         {event.waitingLine && choice}
         <Failure of={problem} />
         <div class="row">
           {event.waitingLine && (
             <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-              {text.joinLine(event.waiting + 1)}
+              {text.joinLine({ place: event.waiting + 1 })}
             </button>
           )}
           <a class="button" href="/">
@@ -151,11 +151,13 @@ function Status({
     <StatusPanel title={text.isOpen}>
       <Failure of={problem} />
       <button class="button primary huge" type="button" aria-disabled={isBusy} onClick={take}>
-        {isLoggedIn() ? text.take(quantity, wine.packSize) : messages.login.title}
+        {isLoggedIn()
+          ? text.take({ count: quantity, pack: wine.packSize })
+          : messages.layout.signIn}
       </button>
       {choice}
       <Tally count={event.remaining} of={event.quantity} />
-      <p class="soft">{text.oneClick(money(total))}</p>
+      <p class="soft">{text.oneClick({ price: money(total) })}</p>
     </StatusPanel>
   );
 }
@@ -170,10 +172,10 @@ function Before({ event, wine, seconds, choice }: BeforeProps) {
   const isMember = isLoggedIn();
   const isUnconfirmed = member.use()?.emailConfirmed === false;
   return (
-    <StatusPanel title={text.opens(longDay(event.startsAt), start)}>
+    <StatusPanel title={text.opens({ date: longDay(event.startsAt), at: start })}>
       <Countdown seconds={seconds} />
       <button class="button primary large" type="button" aria-disabled="true">
-        {text.opensAt(start)}
+        {text.opensAt({ at: start })}
       </button>
       {choice}
       <ul class="checklist">
@@ -194,7 +196,9 @@ function Before({ event, wine, seconds, choice }: BeforeProps) {
         <RemindMe event={event} wine={wine} />
       </div>
       <p class="soft">
-        {lottery > 1 ? text.lottery.before(duration(lottery)) : text.leaveOpen(start)}
+        {lottery > 1
+          ? text.lottery.before({ window: duration(lottery) })
+          : text.leaveOpen({ at: start })}
       </p>
       {hash && (
         <details>
@@ -210,7 +214,7 @@ function Before({ event, wine, seconds, choice }: BeforeProps) {
 }
 
 function WaitingRoom(props: {
-  pack: number | undefined;
+  pack: number;
   event: SaleEvent;
   entry: Extract<Entry, { outcome: "QUEUED" }>;
   reload: () => Promise<unknown>;
@@ -225,9 +229,9 @@ function WaitingRoom(props: {
       </p>
       <progress aria-label={text.title} />
       <p>
-        <strong>{text.turn(entry.retryAfter)}</strong>
+        <strong>{text.turn({ seconds: entry.retryAfter })}</strong>
       </p>
-      <p>{text.left(event.remaining, entry.position - 1, props.pack)}</p>
+      <p>{text.left({ left: event.remaining, ahead: entry.position - 1, pack: props.pack })}</p>
       <p class="soft">{text.placeIsKept}</p>
       <div class="row">
         <LeaveQueue
@@ -240,7 +244,7 @@ function WaitingRoom(props: {
 }
 
 type InQueueProps = {
-  pack: number | undefined;
+  pack: number;
   event: SaleEvent;
   position: number;
   reload: () => Promise<unknown>;
@@ -249,7 +253,7 @@ type InQueueProps = {
 function InQueue({ event, position, reload, pack }: InQueueProps) {
   const text = messages.release;
   return (
-    <StatusPanel title={text.inLine(event.quantity, pack)}>
+    <StatusPanel title={text.inLine({ count: event.quantity, pack })}>
       <p class="number">
         {position}
         <small>{ordinalEnding(position)}</small>
@@ -257,7 +261,8 @@ function InQueue({ event, position, reload, pack }: InQueueProps) {
       <Unpaid event={event} />
       <p class="soft">
         {text.inLineDetail}{" "}
-        {event.paymentWindow && text.timeToPay(duration(secondsOf(event.paymentWindow)))}
+        {event.paymentWindow &&
+          text.timeToPay({ window: duration(secondsOf(event.paymentWindow)) })}
       </p>
       <div class="row">
         <LeaveQueue
@@ -271,7 +276,7 @@ function InQueue({ event, position, reload, pack }: InQueueProps) {
 
 /** The number of bottles that may become available again. */
 const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
-  unpaid === undefined ? null : <p>{messages.release.unpaid(unpaid)}</p>;
+  unpaid === undefined ? null : <p>{messages.release.unpaid({ count: unpaid, pack: 1 })}</p>;
 
 function Admitted({
   entry,
@@ -280,7 +285,7 @@ function Admitted({
 }: {
   event: SaleEvent;
   startAgain: (bought: number) => void;
-  pack: number | undefined;
+  pack: number;
   entry: Extract<Entry, { outcome: "ADMITTED" }>;
 }) {
   const { loaded, entries, reload } = useOrder(entry.orderId, true);
@@ -293,7 +298,7 @@ function Admitted({
         order={order}
         entries={entries}
         reload={reload}
-        title={text.admitted(entry.number, unitsOf(order), pack)}
+        title={text.admitted({ place: entry.number, count: unitsOf(order), pack })}
       />
       <EnterAgain {...again} order={order} />
       <p class="soft">

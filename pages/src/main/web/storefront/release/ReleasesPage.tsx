@@ -1,6 +1,6 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
 import { longDay, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -57,7 +57,7 @@ function Row({ event }: { event: SaleEvent }) {
         </a>
         <p class="soft">
           {longDay(event.startsAt)} {time(event.startsAt)},{" "}
-          {messages.units(event.quantity, wine?.packSize)}
+          {messages.units({ count: event.quantity, pack: wine?.packSize ?? 1 })}
         </p>
       </div>
       <span>{price && money(price)}</span>

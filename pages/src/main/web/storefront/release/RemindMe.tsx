@@ -17,7 +17,7 @@ export function RemindMe(props: { event: SaleEvent; wine: Wine | undefined }) {
   return (
     <>
       <button class="button" type="button" onClick={() => setOpen(true)}>
-        {messages.release.remindMe(!!localStorage.getItem(reminderKey(props.event.id)))}
+        {messages.release.remindMe({ isSet: !!localStorage.getItem(reminderKey(props.event.id)) })}
       </button>
       {isOpen && <Reminder {...props} onClose={() => setOpen(false)} />}
     </>

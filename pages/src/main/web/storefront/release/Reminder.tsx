@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { SaleEvent, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
@@ -40,9 +40,9 @@ export function Reminder({ event, wine, onClose }: Props) {
   return (
     <dialog ref={dialog} aria-labelledby={id} onClose={onClose}>
       <div class="stack">
-        <h2 id={id}>{text.title(longDay(event.startsAt), time(event.startsAt))}</h2>
+        <h2 id={id}>{text.title({ day: longDay(event.startsAt), time: time(event.startsAt) })}</h2>
         <p role="status">
-          {isSet && text.isSet(member.get()?.email ?? "")}
+          {isSet && text.isSet({ email: member.get()?.email ?? "" })}
           {!isLoggedIn() && <a href={`/login?then=/events/${event.id}`}>{text.logIn}</a>}
         </p>
         {problem?.code === "RELEASE_NOT_PLANNED" ? (

@@ -1,4 +1,4 @@
-import { aftermathTexts } from "../../messages/aftermath";
+import { aftermathTexts } from "../../messages/later";
 import type { Statistics } from "../../common/api";
 import { number } from "../../common/format";
 
@@ -37,7 +37,11 @@ export function RushChart({ series }: { series: Statistics["series"] }) {
         aria-labelledby="chart"
       >
         <title id="chart">
-          {text.chart(seconds[0]!.requests ?? 0, seconds.at(-1)!.requests ?? 0, count)}
+          {text.chart({
+            first: seconds[0]!.requests ?? 0,
+            last: seconds.at(-1)!.requests ?? 0,
+            seconds: count,
+          })}
         </title>
         {[1, 2].map((part) => (
           <>

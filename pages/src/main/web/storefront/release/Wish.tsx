@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
-import { releaseTexts } from "../../messages/releases";
+import { releaseTexts } from "../../messages/later";
 import type { OwnWish } from "../../common/api";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
@@ -11,7 +11,7 @@ import { useLoaded } from "../../common/useLoaded";
 
 type Props = {
   /** The bottles in one unit of the wine. */
-  pack: number | undefined;
+  pack: number;
 
   event: string;
   detail?: string;
@@ -34,7 +34,8 @@ export function Wish({ event, detail, isNew, pack }: Props) {
   if (wish.orderId) {
     return (
       <p>
-        {text.granted(wish.granted!, pack)} <a href={`/orders/${wish.orderId}`}>{text.order}</a>
+        {text.granted({ count: wish.granted!, pack })}{" "}
+        <a href={`/orders/${wish.orderId}`}>{text.order}</a>
       </p>
     );
   }
@@ -45,7 +46,7 @@ export function Wish({ event, detail, isNew, pack }: Props) {
   if (wish.quantity > 0) {
     return (
       <div class="stack">
-        <p>{text.noted(wish.quantity, pack)}</p>
+        <p>{text.noted({ count: wish.quantity, pack })}</p>
         <Failure of={problem} />
         <div class="row">
           <button
@@ -69,9 +70,9 @@ export function Wish({ event, detail, isNew, pack }: Props) {
         await reload();
       }}
     >
-      <p class="soft">{detail ?? text.detail(pack)}</p>
+      <p class="soft">{detail ?? text.detail({ pack })}</p>
       <Field
-        label={text.more(pack)}
+        label={text.more({ pack })}
         name="quantity"
         type="number"
         min={1}

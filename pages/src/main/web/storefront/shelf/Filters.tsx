@@ -1,9 +1,10 @@
 import type { ComponentChildren } from "preact";
+import { shop } from "../../common/shop";
 import { entered } from "../../common/apiPath";
 import { messages } from "../../messages";
 import type { WineType } from "../../common/api";
-import { isInWon } from "../../common/format";
-import { language } from "../../common/language";
+import { isInWon, money } from "../../common/format";
+import { fieldIn, language } from "../../common/language";
 import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
 import { Glass } from "../Glass";
@@ -26,7 +27,7 @@ export function searchOf(query: URLSearchParams) {
     ...(query.get("q") ? { partial: true } : { sort: "newest" }),
     ...entered(query, NAMES),
   };
-  if (language === "ko" && search.sort === "name") return { ...search, sort: "nameKo" };
+  if (search.sort === "name") return { ...search, sort: fieldIn(language, "name") };
   return search;
 }
 
@@ -62,7 +63,10 @@ export function Filters({ children }: { children: ComponentChildren }) {
           label={text.price}
           options={[
             ["", text.anyPrice],
-            ...PRICES.map((price): [string, string] => [String(price), text.upTo(price)]),
+            ...PRICES.map((price): [string, string] => [
+              String(price),
+              text.upTo({ price, currency: shop.currency, amount: money(price) }),
+            ]),
           ]}
         />
         <Select

@@ -1,3 +1,4 @@
+import { withElement } from "../../common/withElement";
 import { messages } from "../../messages";
 import type { SaleEvent, Wine } from "../../common/api";
 import { now } from "../../common/clock";
@@ -29,13 +30,20 @@ export function ReleaseBanner({ event, wine }: { event: SaleEvent; wine: Wine | 
       <div class="status-panel stack">
         <h1 id="release">
           {isOpen
-            ? text.open(title)
-            : text.upcoming(`${day} ${time(opensAt)}`, event.quantity, title, wine?.packSize)}
+            ? withElement(title, (name) => text.open({ wine: name }))
+            : withElement(title, (name) =>
+                text.upcoming({
+                  when: `${day} ${time(opensAt)}`,
+                  count: event.quantity,
+                  wine: name,
+                  pack: wine?.packSize ?? 1,
+                }),
+              )}
         </h1>
         {isOpen ? (
           <p class="number">
             {number(event.remaining)}
-            <small>{messages.left(wine?.packSize)}</small>
+            <small>{messages.left({ pack: wine?.packSize ?? 1 })}</small>
           </p>
         ) : (
           <Countdown seconds={seconds} />
@@ -43,7 +51,13 @@ export function ReleaseBanner({ event, wine }: { event: SaleEvent; wine: Wine | 
         <Tally count={event.remaining} of={event.quantity} />
         <div class="row">
           <p class="soft">
-            {price && text.terms(money(price), event.perCustomer, wine?.packSize, isDrawn(event))}
+            {price &&
+              text.terms({
+                price: money(price),
+                perCustomer: event.perCustomer,
+                pack: wine?.packSize ?? 1,
+                isDrawn: isDrawn(event),
+              })}
           </p>
           <div class="row push">
             {!isOpen && <RemindMe event={{ ...event, startsAt: opensAt }} wine={wine} />}

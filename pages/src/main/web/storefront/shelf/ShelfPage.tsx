@@ -83,7 +83,7 @@ export function ShelfPage() {
       {next && <ReleaseBanner event={next} wine={wineOfNext} />}
       <section class="stack wide" aria-labelledby="wines">
         <Filters>
-          <Heading id="wines">{text.count(page.totalElements)}</Heading>
+          <Heading id="wines">{text.count({ wines: page.totalElements })}</Heading>
         </Filters>
         {content.length > 0 && match !== "EXACT" && <p role="status">{text.similar}</p>}
         {content.length === 0 && (

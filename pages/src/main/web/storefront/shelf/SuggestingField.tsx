@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { go, useQuery } from "../../common/router";
 import type { WordsProps } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
@@ -25,10 +25,10 @@ export function SuggestingField({ field, ...input }: WordsProps) {
     isTyping && q && data
       ? [
           ...data.terms.map((term) => ({
-            label: term[language],
+            label: localized(term),
             class: "",
             choose: () => {
-              field.current!.value = term[language];
+              field.current!.value = localized(term);
               field.current!.form!.requestSubmit();
             },
           })),

@@ -1,4 +1,4 @@
-import { language } from "../../common/language";
+import { localized } from "../../common/language";
 import { shop } from "../../common/shop";
 
 /**
@@ -8,7 +8,7 @@ import { shop } from "../../common/shop";
 export const Welcome = () =>
   shop.intro || shop.picture ? (
     <div class="welcome">
-      {shop.intro && <p>{shop.intro[language]}</p>}
+      {shop.intro && <p>{localized(shop.intro)}</p>}
       {shop.picture && <img src={shop.picture} alt="" />}
     </div>
   ) : null;

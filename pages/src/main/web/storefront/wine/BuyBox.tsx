@@ -31,7 +31,7 @@ export function BuyBox({ wine }: { wine: Wine }) {
       <Checkout
         lines={[{ wine, quantity: possible }]}
         {...(possible < quantity && {
-          label: (amount: string) => text.orderFewer(possible, amount),
+          label: (amount: string) => text.orderFewer({ count: possible, amount }),
         })}
         onLogin={() => {
           addToBasket(wine, possible);

@@ -12,7 +12,11 @@ export const FurtherPhotos = ({ of: wine }: { of: Wine }) =>
       {wine.photos.slice(1).map((src, index) => {
         const id = `photo-${index}`;
         const photo = (
-          <img src={src} loading="lazy" alt={`${messages.photoOf(titleOf(wine))} (${index + 2})`} />
+          <img
+            src={src}
+            loading="lazy"
+            alt={`${messages.photoOf({ wine: titleOf(wine) })} (${index + 2})`}
+          />
         );
         return (
           <li key={src}>

@@ -8,17 +8,17 @@ export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }
   <div class="buy-box stack">
     <p>
       {release.status === "SCHEDULED"
-        ? messages.wine.inRelease(longDay(release.startsAt), time(release.startsAt))
+        ? messages.wine.inRelease({ date: longDay(release.startsAt), at: time(release.startsAt) })
         : messages.wine.inOpenRelease}
     </p>
     <p>
       <strong>
-        {messages.release.terms(
-          money(release.price ?? wine.price),
-          release.perCustomer,
-          wine.packSize,
-          isDrawn(release),
-        )}
+        {messages.release.terms({
+          price: money(release.price ?? wine.price),
+          perCustomer: release.perCustomer,
+          pack: wine.packSize,
+          isDrawn: isDrawn(release),
+        })}
       </strong>
     </p>
     <div class="row">

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { withElement } from "../../common/withElement";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import type { Order, Wine } from "../../common/api";
@@ -12,7 +13,7 @@ import { logInFirst, member } from "../../common/member";
 import { useAction } from "../../common/useAction";
 import { Price } from "../../common/Price";
 import { useCouponChoice } from "../useCouponChoice";
-import { soldOutTexts } from "../../messages/shelf";
+import { soldOutTexts } from "../../messages/later";
 import { Quantity } from "../Quantity";
 
 /** Lets the customer join the queue for a sold-out wine, or ask for a restock notice. */
@@ -61,7 +62,9 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       <section class="buy-box stack" aria-label={text.title}>
         <Price of={wine} />
         <p class="notice success" role="status">
-          {text.subscribed(member.get()?.email ?? "")}
+          {withElement(<b>{member.get()?.email ?? ""}</b>, (address) =>
+            text.subscribed({ email: address }),
+          )}
         </p>
         {howMany}
         <Failure of={problem} />
@@ -83,7 +86,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   }
 
   const options = [
-    ["RESERVE", text.reserve(wine.waiting + 1), text.reserveDetail],
+    ["RESERVE", text.reserve({ place: wine.waiting + 1 }), text.reserveDetail],
     ["NOTIFY", text.notify, text.notifyDetail],
   ] as const;
   return (
@@ -140,7 +143,7 @@ function InQueue({ order }: { order: Order }) {
         {position}
         <small>{ordinalEnding(position)}</small>
       </p>
-      <p>{text.detail(position)}</p>
+      <p>{text.detail({ ahead: position - 1 })}</p>
       <div class="row">
         <a class="button" href={`/orders/${order.id}`}>
           {text.showOrder}

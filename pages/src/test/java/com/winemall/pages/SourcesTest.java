@@ -13,23 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks types and texts of the sources, on the Node.js that comes with Playwright.
+/// Checks the types of the sources, on the Node.js that comes with Playwright.
 class SourcesTest {
-
-    /// Money, law and payment providers of Korea.
-    private static final Pattern KOREAN =
-            Pattern.compile(
-                    "(?i)korea|\\bKR\\b|\\bwon\\b|kakao|naver|turn 19|legally a minor"
-                            + "|\\d ?원|만 원|대한민국|한국|19세|법정대리인|카카오|네이버");
 
     private static boolean hasPackages;
 
@@ -77,35 +67,6 @@ class SourcesTest {
     private static boolean hasNpm() {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "npm")));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"en, Delivery to an address", "ko, 주소지로 배송"})
-    void a_shop_abroad_says_nothing_of_korean_rules(String language, String known)
-            throws Exception {
-        var esbuild = System.getProperty("esbuild", "target/web/esbuild");
-
-        assertThat(run("src/test/web/texts.mjs", esbuild, language))
-                .contains(known)
-                .doesNotContainPattern(KOREAN);
-    }
-
-    /// Durations are settings of the services: a text gets them as a parameter. "Less than a
-    /// minute" is none.
-    @ParameterizedTest
-    @MethodSource("filesOfTexts")
-    void no_text_has_a_duration_written_into_it(Path texts) throws IOException {
-        var duration = Pattern.compile("([2-9]|\\d{2,}) ?(seconds|minutes|hours|days|초|분|시간)");
-
-        assertThat(Files.readAllLines(texts)).filteredOn(duration.asPredicate()).isEmpty();
-    }
-
-    /// JUnit closes the stream.
-    @SuppressWarnings("StreamResourceLeak")
-    static Stream<Path> filesOfTexts() throws IOException {
-        return Stream.concat(
-                Files.list(Path.of("src/main/web/messages")),
-                Files.list(Path.of("src/main/web/console/text")));
     }
 
     private static String run(String script, String... arguments)

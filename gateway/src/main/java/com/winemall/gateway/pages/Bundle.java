@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.contracts.Language;
+import com.winemall.settings.Languages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.http.MediaType;
@@ -32,8 +35,10 @@ final class Bundle {
     static final String CONSOLE = "console";
     static final String PAYMENT = "payment";
 
-    private static final String KOREAN = "ko";
-    private static final String ENGLISH = "en";
+    /// The compiled form of a message file, such as `ko-first.ts`.
+    private static final Pattern TEXTS =
+            Pattern.compile(".*/messages/(?<language>[\\w-]+)-(?<part>\\w+)\\.ts");
+
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final int COMPRESSED_MAX = 100;
@@ -43,7 +48,7 @@ final class Bundle {
             Caffeine.newBuilder().maximumSize(COMPRESSED_MAX).executor(Runnable::run).build();
 
     /// The HTML documents, keyed by entry point and language.
-    private final Map<List<String>, String> documents = new HashMap<>();
+    private final Map<String, Map<Language, String>> documents = new HashMap<>();
 
     private final Map<String, String> entryPoints = new HashMap<>();
     private final Map<String, Asset> assets = new HashMap<>();
@@ -64,11 +69,13 @@ final class Bundle {
                         asset,
                         Asset.of(type.toString(), new Content(read(files, "assets/" + asset))));
             }
-            for (var language : List.of(KOREAN, ENGLISH)) {
-                documents.put(
-                        List.of(entryPoint, language),
-                        template.replace("ASSETS", tags(outputs, entryPoint, language)));
-            }
+            Map<Language, String> translated = new HashMap<>();
+            textsOf(outputs, entryPoint)
+                    .forEach((language, texts) ->
+                            translated.put(
+                                    language,
+                                    template.replace("ASSETS", tags(outputs, entryPoint, texts))));
+            documents.put(entryPoint, translated);
             JSON.readValue(
                             read(files, entryPoint + "/paths.json"),
                             new TypeReference<Map<String, String>>() {})
@@ -86,9 +93,12 @@ final class Bundle {
     /// @param acceptLanguage says which texts the page will probably ask for
     Content document(
             String entryPoint, ShopView shop, String head, @Nullable String acceptLanguage) {
-        var language =
-                acceptLanguage != null && acceptLanguage.startsWith(KOREAN) ? KOREAN : ENGLISH;
-        var document = Objects.requireNonNull(documents.get(List.of(entryPoint, language)));
+        var translated = Objects.requireNonNull(documents.get(entryPoint));
+        // The page looks only at the browser's first language.
+        var first = acceptLanguage == null ? null : acceptLanguage.split(",", 2)[0];
+        var document =
+                Objects.requireNonNull(
+                        translated.get(Languages.accepted(first, translated.keySet())));
         return compressed.get(
                 new Variant(document, shop, head),
                 variant -> new Content(variant.html().getBytes(UTF_8)));
@@ -98,11 +108,26 @@ final class Bundle {
         return assets.get(name);
     }
 
+    /// Returns the files of texts that an entry point starts with, for each language of the build.
+    /// The storefront downloads its other texts with its later pages.
+    private static Map<Language, List<String>> textsOf(
+            Map<String, Output> outputs, String entryPoint) {
+        Map<Language, List<String>> texts = new HashMap<>();
+        outputs.forEach((file, output) -> {
+            var source = TEXTS.matcher(Objects.requireNonNullElse(output.entryPoint(), ""));
+            if (source.matches()
+                    && (!entryPoint.equals(STOREFRONT) || source.group("part").equals("first"))) {
+                texts.computeIfAbsent(Language.of(source.group("language")), _ -> new ArrayList<>())
+                        .add(file);
+            }
+        });
+        return texts;
+    }
+
     /// Returns the HTML tags that load an entry point and its styles, and that preload its texts
     /// and its imports in parallel.
-    private static String tags(Map<String, Output> outputs, String entryPoint, String language) {
+    private static String tags(Map<String, Output> outputs, String entryPoint, List<String> texts) {
         var entry = outputOf(outputs, entryPoint + "/index.tsx");
-        var texts = outputOf(outputs, "messages/" + language + ".tsx");
         List<String> tags = new ArrayList<>();
         var style = entry.getValue().cssBundle();
         if (style != null) {
@@ -113,7 +138,7 @@ final class Bundle {
                 tags.add(tag("<link rel=\"modulepreload\" href=\"%s\" />", imported.path()));
             }
         }
-        tags.add(tag("<link rel=\"modulepreload\" href=\"%s\" />", texts.getKey()));
+        texts.forEach(file -> tags.add(tag("<link rel=\"modulepreload\" href=\"%s\" />", file)));
         tags.add(tag("<script type=\"module\" src=\"%s\"></script>", entry.getKey()));
         return String.join("\n    ", tags);
     }

@@ -11,11 +11,11 @@ final class Assets {
     private static final String DIRECTORY = "/assets/";
     private static final Pattern IN_DOCUMENT = Pattern.compile("\"/assets/([^\"]+)\"");
 
-    /// What a script imports at once, and the later pages, which members download in the
-    /// background.
+    /// What a script imports at once, and the later pages with their English texts, which members
+    /// download in the background.
     private static final Pattern IN_SCRIPT =
             Pattern.compile(
-                    "(?:from|import|import\\((?=\"[^\"]*laterPages))\"(?:\\.|/assets)/([^\"]+)\"");
+                    "(?:from|import|import\\((?=\"[^\"]*(?:laterPages|/en-later)))\"(?:\\.|/assets)/([^\"]+)\"");
 
     private Assets() {}
 

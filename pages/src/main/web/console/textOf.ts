@@ -1,0 +1,15 @@
+import { language, languages, type Language } from "../common/language";
+
+/** Makes a value for each language. */
+export const byLanguage = <T>(valueIn: (it: Language) => T) =>
+  Object.fromEntries(languages.map((it) => [it, valueIn(it)])) as Record<Language, T>;
+
+/**
+ * Returns the text of the fields `name.en`, `name.ko` and so on, or undefined if all are empty. An
+ * empty field gets the English text, or else another one.
+ */
+export function textOf(fields: Record<string, string>, name: string) {
+  const typed = byLanguage((it) => fields[`${name}.${it}`]?.trim());
+  const fallback = typed.en || typed[language] || Object.values(typed).find(Boolean);
+  return fallback ? byLanguage((it) => typed[it] || fallback) : undefined;
+}

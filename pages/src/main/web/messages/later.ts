@@ -1,0 +1,22 @@
+import { messages } from ".";
+import { downloadLaterTexts } from "./downloadLater";
+
+const later = (await downloadLaterTexts()).default;
+
+Object.assign(messages.problems, later.problems);
+
+/** The texts of `later.json`. Code in the first download must not import this file. */
+export const {
+  account: accountTexts,
+  adultCheck: adultCheckTexts,
+  advertising: advertisingTexts,
+  aftermath: aftermathTexts,
+  delivery,
+  login: loginTexts,
+  opening: openingTexts,
+  order: orderTexts,
+  provider: providerTexts,
+  release: releaseTexts,
+  choice: choiceTexts,
+  soldOut: soldOutTexts,
+} = later;
