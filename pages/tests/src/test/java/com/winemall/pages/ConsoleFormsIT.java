@@ -396,8 +396,7 @@ class ConsoleFormsIT {
         button(page, "한국어").click();
 
         assertThat(page.getByText("끝난 주문이 재고를 잡고 있지 않습니다 (유예 10초)")).isVisible();
-        assertThat(page.locator("[lang=en]").getByText("Every captured payment has an order"))
-                .isVisible();
+        assertThat(page.getByText("매입된 결제마다 주문이 있습니다")).isVisible();
     }
 
     private static Locator unfold(Page page, String title) {
