@@ -5,8 +5,8 @@ import { language, localized, translationOf, translations } from "./language";
 export const titleOf = (wine: Wine) => translationOf(wine, "title") ?? wine.title;
 
 /** The title that the wine had when it was ordered. It is empty until the stock is reserved. */
-export const orderedTitleOf = (line: { name?: string; title?: { en: string } }) =>
-  line.title ? localized(line.title) : (translationOf(line, "name") ?? line.name ?? "");
+export const orderedTitleOf = (line: { name?: string }) =>
+  translationOf(line, "name") ?? line.name ?? "";
 
 export const producerOf = (wine: Wine) => translationOf(wine, "producer") ?? wine.producer;
 
