@@ -1,4 +1,5 @@
 import ownNames from "../../../../target/messages/languages";
+import type { Api } from "./api";
 
 /** The name of a directory in `messages`. */
 export type Language = keyof typeof ownNames;
@@ -17,6 +18,9 @@ export const language = ([wanted, wanted.split("-")[0]!].find((it) => it in ownN
   "en") as Language;
 
 document.documentElement.lang = language;
+
+/** The language as a member's `locale`. The API accepts each language that the services have. */
+export const locale = language as Api["Profile"]["locale"];
 
 /** Chooses the language. The choice takes effect when the next page is loaded. */
 export const speak = (next: string) => localStorage.setItem("language", next);

@@ -3,7 +3,7 @@ import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
-import { language } from "../../common/language";
+import { language, locale } from "../../common/language";
 import { remember } from "../../common/member";
 import { Page } from "../../common/Page";
 import { load } from "../../common/router";
@@ -120,7 +120,7 @@ export function OpeningPage() {
 function AccountLanguage() {
   const { problem, run } = useAction();
   const adopt = async () => {
-    const member = await call("PATCH", "/api/users/me", { body: { locale: language } });
+    const member = await call("PATCH", "/api/users/me", { body: { locale } });
     remember(member);
     staff.set(member);
   };

@@ -169,9 +169,10 @@ function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: bo
   const save = (event: SubmitEvent) => {
     const fields = fieldsOf(event);
     const { others = "", under = "" } = fields;
+    const names: Api["Term"] = byLanguage((it) => fields[it]!);
     const body = {
       kind,
-      ...byLanguage((it) => fields[it]!),
+      ...names,
       others: namesIn(others),
       ...(under.trim() && { under }),
     };

@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
-import { language } from "../../common/language";
+import { locale } from "../../common/language";
 import { logIn } from "../../common/member";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
@@ -56,7 +56,7 @@ function Claim({ token }: { token: string }) {
   const claim = (event: SubmitEvent, email: string) => {
     const { name = "", password = "", advertising } = fieldsOf(event);
     void run(async () => {
-      const body = { token, name, password, locale: language, advertising: !!advertising };
+      const body = { token, name, password, locale, advertising: !!advertising };
       await call("PUT", CLAIMS, { body });
       await logIn({ email, password }, null);
     });

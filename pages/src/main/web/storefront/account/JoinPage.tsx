@@ -1,6 +1,6 @@
 import { messages } from "../../messages";
 import { accountTexts, loginTexts } from "../../messages/later";
-import { language } from "../../common/language";
+import { locale } from "../../common/language";
 import { Page } from "../../common/Page";
 import { postOnce } from "../../common/postOnce";
 import { useQuery } from "../../common/router";
@@ -21,7 +21,7 @@ export function JoinPage() {
   const join = (event: SubmitEvent) => {
     const { name = "", email = "", password = "", advertising } = fieldsOf(event);
     void run(async () => {
-      const body = { name, email, password, locale: language, advertising: !!advertising };
+      const body = { name, email, password, locale, advertising: !!advertising };
       await signUpOrClaim(email, () =>
         withProofOfWork((proof) => postOnce("/api/users", { ...body, proof })),
       );

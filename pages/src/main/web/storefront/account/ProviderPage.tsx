@@ -5,7 +5,7 @@ import { accountTexts, loginTexts, providerTexts as text } from "../../messages/
 import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
-import { language } from "../../common/language";
+import { locale } from "../../common/language";
 import { enter } from "../../common/member";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
@@ -64,7 +64,7 @@ function FirstTime({ login }: { login: Login }) {
   const { isBusy, problem, run } = useAction();
   const submit = (event: SubmitEvent) => {
     const { name = "", email = "", password = "", advertising } = fieldsOf(event);
-    const body = { name, email, locale: language, advertising: !!advertising };
+    const body = { name, email, locale, advertising: !!advertising };
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
       if (isLinking) await call("POST", "/api/session/link", { body: { email, password } });
