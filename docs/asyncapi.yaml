@@ -69,7 +69,7 @@ channels:
   order.entries:
     address: order.entries
     summary: Results of all entries to sale events.
-    description: "Key: eventId. From order-service to order-service."
+    description: "Key: saleId. From order-service to order-service."
     messages:
       EntryDecided:
         $ref: "#/components/messages/EntryDecided"
@@ -133,7 +133,7 @@ channels:
   order.replies:
     address: order.replies
     summary: Replies to order-service.
-    description: "Key: eventId (StockEarmarked, StockAllotted, AllotmentReduced, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended). From product-service to order-service."
+    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended). From product-service to order-service."
     messages:
       StockEarmarked:
         $ref: "#/components/messages/StockEarmarked"
@@ -156,7 +156,7 @@ channels:
   product.commands:
     address: product.commands
     summary: Commands about stock.
-    description: "Key: orderId (ReserveStock, CommitStock, ReduceStock, ReleaseStock, ReturnStock, ExtendHold), eventId (EarmarkStock, AllotStock, ReduceAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
+    description: "Key: orderId (ReserveStock, CommitStock, ReduceStock, ReleaseStock, ReturnStock, ExtendHold), saleId (EarmarkStock, AllotStock, ReduceAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
     messages:
       ReserveStock:
         $ref: "#/components/messages/ReserveStock"
@@ -290,14 +290,6 @@ channels:
         $ref: "#/components/messages/CustomerBecameVip"
       CustomerLeft:
         $ref: "#/components/messages/CustomerLeft"
-      EmailConfirmationRequested:
-        $ref: "#/components/messages/EmailConfirmationRequested"
-      PasswordResetRequested:
-        $ref: "#/components/messages/PasswordResetRequested"
-      AccountClaimRequested:
-        $ref: "#/components/messages/AccountClaimRequested"
-      StaffInvited:
-        $ref: "#/components/messages/StaffInvited"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -637,7 +629,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.events"
-    summary: Sends the events. Only earlier versions send requests for links here.
+    summary: Sends the events.
     tags:
       - name: user-service
   notification-service.receive.user.events:
@@ -707,6 +699,7 @@ components:
           - reservationWindow
           - waitUntil
           - placedAt
+          - zone
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -723,7 +716,7 @@ components:
             $ref: "#/components/schemas/CouponCode"
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           paymentWindow:
             type: string
@@ -771,7 +764,7 @@ components:
                 quantity: 1
             couponCode: K7QW-3MXP-9TRE
             whenOutOfStock: RESERVE
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             paymentWindow: PT5M
             reservationWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
@@ -794,6 +787,7 @@ components:
             reservationWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
+            zone: Asia/Seoul
         - name: agreed-price
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -808,6 +802,7 @@ components:
             reservationWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
+            zone: Asia/Seoul
     PaymentExtended:
       name: PaymentExtended
       description: The customer has more time to pay.
@@ -910,6 +905,7 @@ components:
           - units
           - total
           - paidAt
+          - purchase
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -930,9 +926,7 @@ components:
             type: string
             format: date-time
           purchase:
-            allOf:
-              - $ref: "#/components/schemas/Purchase"
-            description: absent from services of the version before
+            $ref: "#/components/schemas/Purchase"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -952,20 +946,22 @@ components:
             purchase:
               lines:
                 - productId: "0199a0b0-0000-7000-8000-000000000003"
-                  name: 샤또 마고 2015
+                  title:
+                    en: 샤또 마고 2015
                   unitPrice: 450000
                   quantity: 2
                 - productId: "0199a0b0-0000-7000-8000-000000000004"
-                  name: Chablis "Les Clos"
+                  title:
+                    en: Chablis "Les Clos"
                   unitPrice: 89000
                   quantity: 1
               discount: 50000
               storeName:
-                ko: 와인몰 서울
                 en: WineMall Seoul
+                ko: 와인몰 서울
               storeAddress:
-                ko: 서울시 중구 세종대로 1
                 en: "1 Sejong-daero, Seoul"
+                ko: 서울시 중구 세종대로 1
               toAddress: false
               termsVersion: "2026-01-01"
         - name: delivery
@@ -979,24 +975,18 @@ components:
             purchase:
               lines:
                 - productId: "0199a0b0-0000-7000-8000-000000000003"
-                  name: 샤또 마고 2015
+                  title:
+                    en: 샤또 마고 2015
                   unitPrice: 450000
                   quantity: 2
                 - productId: "0199a0b0-0000-7000-8000-000000000004"
-                  name: Chablis "Les Clos"
+                  title:
+                    en: Chablis "Les Clos"
                   unitPrice: 89000
                   quantity: 1
               discount: 50000
               toAddress: true
               deliveryAddress: "1 Sejong-daero, Seoul 04524"
-        - name: bare
-          payload:
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            version: 5
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            units: 3
-            total: 939000
-            paidAt: "2026-01-02T03:04:05.006007Z"
         - name: replacement
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1008,20 +998,22 @@ components:
             purchase:
               lines:
                 - productId: "0199a0b0-0000-7000-8000-000000000003"
-                  name: 샤또 마고 2015
+                  title:
+                    en: 샤또 마고 2015
                   unitPrice: 450000
                   quantity: 2
                 - productId: "0199a0b0-0000-7000-8000-000000000004"
-                  name: Chablis "Les Clos"
+                  title:
+                    en: Chablis "Les Clos"
                   unitPrice: 89000
                   quantity: 1
               discount: 50000
               storeName:
-                ko: 와인몰 서울
                 en: WineMall Seoul
+                ko: 와인몰 서울
               storeAddress:
-                ko: 서울시 중구 세종대로 1
                 en: "1 Sejong-daero, Seoul"
+                ko: 서울시 중구 세종대로 1
               toAddress: false
               termsVersion: "2026-01-01"
               replaces: "0199a0b0-0000-7000-8000-000000000001"
@@ -1149,6 +1141,7 @@ components:
           - left
           - total
           - reducedAt
+          - couponLapsed
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1180,7 +1173,7 @@ components:
             description: "by how much the rest has become dearer, in minor units, because it no longer reaches the minimum of its coupon or of free delivery; absent if it has not"
           couponLapsed:
             type: boolean
-            description: "true if the order has lost all of its discount in this way, so that its coupon is to be returned; else absent"
+            description: "whether the order has lost all of its discount in this way, so that its coupon is to be returned"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1196,7 +1189,8 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             removed:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
-                name: Chablis "Les Clos"
+                title:
+                  en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
             left:
@@ -1208,6 +1202,7 @@ components:
                 writtenOff: 1
             total: 850000
             reducedAt: "2026-01-02T03:04:05.006007Z"
+            couponLapsed: false
         - name: cases
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1215,7 +1210,8 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             removed:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: Margaux
+                title:
+                  en: Margaux
                 unitPrice: 600000
                 quantity: 1
                 packSize: 6
@@ -1226,6 +1222,7 @@ components:
                 packSize: 6
             total: 1200000
             reducedAt: "2026-01-02T03:04:05.006007Z"
+            couponLapsed: false
         - name: repriced
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1233,7 +1230,8 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             removed:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
-                name: Chablis "Les Clos"
+                title:
+                  en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
             left:
@@ -1265,6 +1263,7 @@ components:
           - customerId
           - byStaff
           - changedAt
+          - deliveryAddress
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1281,7 +1280,7 @@ components:
             format: date-time
           deliveryAddress:
             type: string
-            description: "as in [Purchase]; absent from services of the version before"
+            description: "as in [Purchase]"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1291,13 +1290,6 @@ components:
             description: The orderId.
       examples:
         - name: full
-          payload:
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            version: 6
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            byStaff: true
-            changedAt: "2026-01-02T03:04:05.006007Z"
-        - name: address
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 6
@@ -1322,8 +1314,10 @@ components:
           - version
           - customerId
           - carrier
-          - trackingNumber
           - shippedAt
+          - corrected
+          - parcels
+          - lines
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1334,25 +1328,22 @@ components:
             $ref: "#/components/schemas/CustomerId"
           carrier:
             type: string
-          trackingNumber:
-            type: string
-            description: of the first parcel
           shippedAt:
             type: string
             format: date-time
           corrected:
             type: boolean
-            description: true if an earlier event had the wrong carrier or number; else absent
+            description: whether an earlier event had the wrong carrier or number
           parcels:
             type: array
             items:
               $ref: "#/components/schemas/Parcel"
-            description: all of them; absent from services of the version before
+            description: "all of them, and at least one"
           lines:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: what was sent; absent from services of the version before
+            description: what was sent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1367,35 +1358,61 @@ components:
             version: 6
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             carrier: CJ Logistics
-            trackingNumber: "5812-0034-7719"
             shippedAt: "2026-01-02T03:04:05.006007Z"
             corrected: true
             parcels:
               - trackingNumber: "5812-0034-7719"
                 trackingUrl: https://carrier.example/581200347719
               - trackingNumber: "5812-0034-7720"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 6
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             carrier: CJ Logistics
-            trackingNumber: "5812-0034-7719"
             shippedAt: "2026-01-02T03:04:05.006007Z"
+            corrected: false
+            parcels:
+              - trackingNumber: "5812-0034-7719"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
         - name: titled
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 6
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             carrier: CJ Logistics
-            trackingNumber: "5812-0034-7719"
             shippedAt: "2026-01-02T03:04:05.006007Z"
+            corrected: false
+            parcels:
+              - trackingNumber: "5812-0034-7719"
             lines:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: Château Margaux 2015
+                title:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
-                nameKo: 샤또 마고 2015
     ShipmentWithdrawn:
       name: ShipmentWithdrawn
       description: "The order was not handed to the carrier after all, and is being prepared again."
@@ -1658,7 +1675,8 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             line:
               productId: "0199a0b0-0000-7000-8000-000000000003"
-              name: Margaux
+              title:
+                en: Margaux
               unitPrice: 600000
               quantity: 1
             requestedAt: "2026-01-02T03:04:05.006007Z"
@@ -1715,7 +1733,8 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             line:
               productId: "0199a0b0-0000-7000-8000-000000000003"
-              name: Margaux
+              title:
+                en: Margaux
               unitPrice: 600000
               quantity: 1
             refused: true
@@ -1728,7 +1747,8 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             line:
               productId: "0199a0b0-0000-7000-8000-000000000003"
-              name: Margaux
+              title:
+                en: Margaux
               unitPrice: 600000
               quantity: 1
             refused: false
@@ -1755,6 +1775,7 @@ components:
           - storeHours
           - collectBy
           - readyAt
+          - extended
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1781,7 +1802,7 @@ components:
             format: date-time
           extended:
             type: boolean
-            description: "true if the order was ready before, and has a later `collectBy` now; else absent"
+            description: "whether the order was ready before, and has a later `collectBy` now"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1797,16 +1818,17 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             code: "012345"
             storeName:
-              ko: 와인몰 서울
               en: WineMall Seoul
+              ko: 와인몰 서울
             storeAddress:
-              ko: 서울시 중구 세종대로 1
               en: "1 Sejong-daero, Seoul"
+              ko: 서울시 중구 세종대로 1
             storeHours:
-              ko: 매일 10시부터 20시까지
               en: daily from 10 to 20
+              ko: 매일 10시부터 20시까지
             collectBy: "2026-01-02T03:04:05.006007Z"
             readyAt: "2026-01-02T03:04:05.006007Z"
+            extended: false
         - name: extended
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1814,14 +1836,14 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             code: "012345"
             storeName:
-              ko: 와인몰 서울
               en: WineMall Seoul
+              ko: 와인몰 서울
             storeAddress:
-              ko: 서울시 중구 세종대로 1
               en: "1 Sejong-daero, Seoul"
+              ko: 서울시 중구 세종대로 1
             storeHours:
-              ko: 매일 10시부터 20시까지
               en: daily from 10 to 20
+              ko: 매일 10시부터 20시까지
             collectBy: "2026-01-02T03:04:05.006007Z"
             readyAt: "2026-01-02T03:04:05.006007Z"
             extended: true
@@ -1885,6 +1907,9 @@ components:
           - customerId
           - amount
           - refundedAt
+          - inFull
+          - removed
+          - kept
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1908,17 +1933,17 @@ components:
             description: what staff wrote for the customer
           inFull:
             type: boolean
-            description: "true if, with all refunds so far, nothing of the payment is kept; else absent"
+            description: "whether, with all refunds so far, nothing of the payment is kept"
           removed:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: "the units that this refund is for, which are none if only the price was lowered; absent from services of the version before"
+            description: "the units that this refund is for, which are none if only the price was lowered"
           kept:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the units that the order still has; absent from services of the version before
+            description: the units that the order still has
           repriced:
             type: integer
             format: int64
@@ -1942,6 +1967,19 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             amount: 939000
             refundedAt: "2026-01-02T03:04:05.006007Z"
+            inFull: false
+            removed:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            kept: []
         - name: settled
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1952,6 +1990,18 @@ components:
             settlement: Bank transfer
             message: We are sorry about the cork
             inFull: true
+            removed:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            kept: []
         - name: titled
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1959,18 +2009,21 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             amount: 939000
             refundedAt: "2026-01-02T03:04:05.006007Z"
+            inFull: false
             removed:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: Château Margaux 2015
+                title:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
-                nameKo: 샤또 마고 2015
             kept:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: Château Margaux 2015
+                title:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 1
-                nameKo: 샤또 마고 2015
         - name: less
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1978,6 +2031,19 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             amount: 939000
             refundedAt: "2026-01-02T03:04:05.006007Z"
+            inFull: false
+            removed:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            kept: []
             repriced: 45000
             deduction: 3000
     RefundFailed:
@@ -2157,12 +2223,12 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - outcome
           - decidedAt
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2184,11 +2250,11 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             outcome: ADMITTED
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -2196,7 +2262,7 @@ components:
             decidedAt: "2026-01-02T03:04:05.006007Z"
         - name: bare
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             outcome: SOLD_OUT
             decidedAt: "2026-01-02T03:04:05.006007Z"
@@ -2213,14 +2279,14 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
           - message
           - at
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2248,7 +2314,7 @@ components:
       examples:
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
             eventName: "12월 선착순"
@@ -2256,15 +2322,15 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
             eventName: "12월 선착순"
             message: Corked.
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     QueueJoined:
       name: QueueJoined
       description: The customer joined the queue.
@@ -2278,14 +2344,14 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
           - position
           - at
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2313,7 +2379,7 @@ components:
       examples:
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 선착순"
@@ -2321,15 +2387,15 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 선착순"
             position: 9
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     QueueClosed:
       name: QueueClosed
       description: "The customer gets no units: the event closed, or fewer are left than the customer wanted."
@@ -2343,13 +2409,13 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
           - at
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2373,21 +2439,21 @@ components:
       examples:
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 선착순"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 선착순"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     AllocationOffered:
       name: AllocationOffered
       description: Units of an allocation are the customer's until a time. Sent again for another quantity.
@@ -2401,7 +2467,7 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
@@ -2409,8 +2475,9 @@ components:
           - price
           - until
           - at
+          - productId
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2440,9 +2507,7 @@ components:
             format: int32
             description: the bottles in one unit; absent for single bottles
           productId:
-            allOf:
-              - $ref: "#/components/schemas/ProductId"
-            description: absent from services of the version before
+            $ref: "#/components/schemas/ProductId"
           message:
             type: string
             description: "the merchant's words about the offer, if there are any"
@@ -2456,7 +2521,7 @@ components:
       examples:
         - name: cases
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2465,9 +2530,10 @@ components:
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
             packSize: 6
+            productId: "0199a0b0-0000-7000-8000-000000000003"
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2475,9 +2541,10 @@ components:
             price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
+            productId: "0199a0b0-0000-7000-8000-000000000003"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2486,11 +2553,12 @@ components:
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
+            productId: "0199a0b0-0000-7000-8000-000000000003"
         - name: described
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2499,8 +2567,8 @@ components:
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
             productId: "0199a0b0-0000-7000-8000-000000000003"
             message: A great year.
     AllocationEnding:
@@ -2516,7 +2584,7 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
@@ -2525,7 +2593,7 @@ components:
           - until
           - at
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2563,7 +2631,7 @@ components:
       examples:
         - name: cases
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2574,7 +2642,7 @@ components:
             packSize: 6
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2584,7 +2652,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
@@ -2593,8 +2661,8 @@ components:
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     AllocationWithdrawn:
       name: AllocationWithdrawn
       description: The merchant has taken the customer off the list of an allocation.
@@ -2608,13 +2676,13 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
           - at
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2638,21 +2706,21 @@ components:
       examples:
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     WishNotGranted:
       name: WishNotGranted
       description: An allocation has ended without a unit for the customer's wish.
@@ -2666,13 +2734,13 @@ components:
       payload:
         type: object
         required:
-          - eventId
+          - saleId
           - customerId
           - ticket
           - eventName
           - at
         properties:
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -2696,21 +2764,21 @@ components:
       examples:
         - name: full
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     SettingsChanged:
       name: SettingsChanged
       description: "The merchant's settings after a change, sent by order-service. Each message has all saved sections, so a consumer needs only the one with the highest version."
@@ -2825,11 +2893,13 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             lines:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: 샤또 마고 2015
+                title:
+                  en: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
-                name: Chablis "Les Clos"
+                title:
+                  en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
             couponCode: K7QW-3MXP-9TRE
@@ -2845,11 +2915,13 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             lines:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: 샤또 마고 2015
+                title:
+                  en: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
-                name: Chablis "Les Clos"
+                title:
+                  en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
             subtotal: 989000
@@ -2864,11 +2936,13 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             lines:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: 샤또 마고 2015
+                title:
+                  en: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
-                name: Chablis "Les Clos"
+                title:
+                  en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
             couponCode: K7QW-3MXP-9TRE
@@ -2895,7 +2969,7 @@ components:
           - version
           - customerId
           - productId
-          - name
+          - title
           - position
           - waitUntil
         properties:
@@ -2908,8 +2982,8 @@ components:
             $ref: "#/components/schemas/CustomerId"
           productId:
             $ref: "#/components/schemas/ProductId"
-          name:
-            type: string
+          title:
+            $ref: "#/components/schemas/LocalizedText"
           position:
             type: integer
             format: int32
@@ -2917,9 +2991,6 @@ components:
           waitUntil:
             type: string
             format: date-time
-          nameKo:
-            type: string
-            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2934,7 +3005,8 @@ components:
             version: 2
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             productId: "0199a0b0-0000-7000-8000-000000000003"
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             position: 7
             waitUntil: "2026-01-02T03:30:00Z"
         - name: titled
@@ -2943,10 +3015,11 @@ components:
             version: 2
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             productId: "0199a0b0-0000-7000-8000-000000000003"
-            name: Château Margaux 2015
+            title:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
             position: 7
             waitUntil: "2026-01-02T03:30:00Z"
-            nameKo: 샤또 마고 2015
     OrderStockCommitted:
       name: OrderStockCommitted
       description: "The units of the order left the stock: the payment can be captured."
@@ -3091,7 +3164,8 @@ components:
             reason: COUPON_REJECTED
             shortages:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: 샤또 마고 2015
+                title:
+                  en: 샤또 마고 2015
                 requested: 2
                 available: 1
             couponProblem: BELOW_MINIMUM
@@ -3131,12 +3205,12 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - quantity
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
@@ -3147,12 +3221,12 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/earmark/1"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 120
     StockAllotted:
       name: StockAllotted
@@ -3168,13 +3242,13 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - quantity
           - price
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
@@ -3187,30 +3261,30 @@ components:
           wine:
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
-            description: its title; absent from services of the version before
+            description: its title; absent only if the reply is repeated after the sale has ended and its wine was deleted
       bindings:
         kafka:
           bindingVersion: "0.5.0"
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 500
             price: 390000
         - name: titled
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 500
             price: 390000
             wine:
-              ko: 샤또 마고 2015
               en: Château Margaux 2015
+              ko: 샤또 마고 2015
     AllotmentReduced:
       name: AllotmentReduced
       description: The allotment has become smaller.
@@ -3225,12 +3299,12 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - quantity
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
@@ -3242,12 +3316,12 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 14
     AllotmentRejected:
       name: AllotmentRejected
@@ -3263,13 +3337,13 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - requested
           - available
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           requested:
             type: integer
@@ -3283,12 +3357,12 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             requested: 500
             available: 120
     AllotmentReturned:
@@ -3305,12 +3379,12 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - quantity
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
@@ -3325,17 +3399,17 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 38
         - name: heir
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 38
             unitsOfHeir: 138
     HoldExtended:
@@ -3442,7 +3516,7 @@ components:
               $ref: "#/components/schemas/OrderLine"
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           holdFor:
             type: string
@@ -3475,7 +3549,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             whenOutOfStock: RESERVE
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             holdFor: PT6M30S
             holdForWhenServed: PT31M
             waitUntil: "2026-01-02T03:30:00Z"
@@ -3701,14 +3775,14 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - version
           - productId
           - quantity
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           version:
             type: integer
@@ -3725,12 +3799,12 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/earmark/1"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             version: 1
             productId: "0199a0b0-0000-7000-8000-000000000003"
             quantity: 500
@@ -3748,13 +3822,13 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - productId
           - quantity
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           productId:
             $ref: "#/components/schemas/ProductId"
@@ -3772,19 +3846,19 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             productId: "0199a0b0-0000-7000-8000-000000000003"
             quantity: 500
             price: 390000
         - name: bare
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             productId: "0199a0b0-0000-7000-8000-000000000003"
             quantity: 500
     ReduceAllotment:
@@ -3801,13 +3875,13 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
           - givenBack
           - writtenOff
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           givenBack:
             type: integer
@@ -3826,19 +3900,19 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             givenBack: 12
             writtenOff: 2
             reason: Dropped
         - name: bare
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             givenBack: 12
             writtenOff: 0
     ReturnAllotment:
@@ -3855,11 +3929,11 @@ components:
         type: object
         required:
           - commandId
-          - eventId
+          - saleId
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
-          eventId:
+          saleId:
             $ref: "#/components/schemas/SaleId"
           heir:
             allOf:
@@ -3875,21 +3949,21 @@ components:
           key:
             type: string
             format: uuid
-            description: The eventId.
+            description: The saleId.
       examples:
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
         - name: heir
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             heir: "0199a0b0-0000-7000-8000-000000000015"
         - name: written-off
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
-            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
             writtenOff: 2
     ExtendHold:
       name: ExtendHold
@@ -3908,6 +3982,7 @@ components:
           - orderId
           - lines
           - until
+          - despiteQueue
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
@@ -3923,7 +3998,7 @@ components:
             description: when the hold is to expire; one that expires later stays as it is
           despiteQueue:
             type: boolean
-            description: "true if the shop has granted the time, so that a queue does not matter; else absent"
+            description: "whether the shop has granted the time, so that a queue does not matter"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3942,6 +4017,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             until: "2026-01-02T03:30:00Z"
+            despiteQueue: false
         - name: granted
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
@@ -4049,7 +4125,7 @@ components:
         required:
           - productId
           - version
-          - name
+          - title
           - available
           - at
         properties:
@@ -4058,8 +4134,8 @@ components:
           version:
             type: integer
             format: int64
-          name:
-            type: string
+          title:
+            $ref: "#/components/schemas/LocalizedText"
           available:
             type: integer
             format: int32
@@ -4067,9 +4143,6 @@ components:
           at:
             type: string
             format: date-time
-          nameKo:
-            type: string
-            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4082,17 +4155,19 @@ components:
           payload:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 12
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             available: 60
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 12
-            name: Château Margaux 2015
+            title:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
             available: 60
             at: "2026-01-02T03:04:05.006007Z"
-            nameKo: 샤또 마고 2015
     ReplenishmentFailed:
       name: ReplenishmentFailed
       description: The factory did not accept the request after all attempts. The stock manager has to act.
@@ -4109,7 +4184,7 @@ components:
           - productId
           - version
           - replenishmentId
-          - name
+          - title
           - quantity
           - attempts
           - lastError
@@ -4122,8 +4197,8 @@ components:
             format: int64
           replenishmentId:
             $ref: "#/components/schemas/ReplenishmentId"
-          name:
-            type: string
+          title:
+            $ref: "#/components/schemas/LocalizedText"
           quantity:
             type: integer
             format: int32
@@ -4137,9 +4212,6 @@ components:
           at:
             type: string
             format: date-time
-          nameKo:
-            type: string
-            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4153,7 +4225,8 @@ components:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 13
             replenishmentId: "0199a0b0-0000-7000-8000-000000000007"
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             quantity: 60
             attempts: 5
             lastError: "503 from the factory"
@@ -4164,7 +4237,8 @@ components:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 13
             replenishmentId: "0199a0b0-0000-7000-8000-000000000007"
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             quantity: 60
             attempts: 5
             lastError: "503 from the factory"
@@ -4174,12 +4248,13 @@ components:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 13
             replenishmentId: "0199a0b0-0000-7000-8000-000000000007"
-            name: Château Margaux 2015
+            title:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
             quantity: 60
             attempts: 5
             lastError: "503 from the factory"
             at: "2026-01-02T03:04:05.006007Z"
-            nameKo: 샤또 마고 2015
     AdSuspensionRequested:
       name: AdSuspensionRequested
       description: "An advertised product is out of stock: suspend its advertisement."
@@ -4195,7 +4270,7 @@ components:
         required:
           - productId
           - version
-          - name
+          - title
           - adManagerEmail
           - at
         properties:
@@ -4204,16 +4279,13 @@ components:
           version:
             type: integer
             format: int64
-          name:
-            type: string
+          title:
+            $ref: "#/components/schemas/LocalizedText"
           adManagerEmail:
             type: string
           at:
             type: string
             format: date-time
-          nameKo:
-            type: string
-            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4226,17 +4298,19 @@ components:
           payload:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 11
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             adManagerEmail: ads@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 11
-            name: Château Margaux 2015
+            title:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
             adManagerEmail: ads@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
-            nameKo: 샤또 마고 2015
     AdResumptionRequested:
       name: AdResumptionRequested
       description: "An advertised product is in stock again: resume its advertisement."
@@ -4252,7 +4326,7 @@ components:
         required:
           - productId
           - version
-          - name
+          - title
           - adManagerEmail
           - at
         properties:
@@ -4261,16 +4335,13 @@ components:
           version:
             type: integer
             format: int64
-          name:
-            type: string
+          title:
+            $ref: "#/components/schemas/LocalizedText"
           adManagerEmail:
             type: string
           at:
             type: string
             format: date-time
-          nameKo:
-            type: string
-            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4283,17 +4354,19 @@ components:
           payload:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 12
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             adManagerEmail: ads@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
             productId: "0199a0b0-0000-7000-8000-000000000003"
             version: 12
-            name: Château Margaux 2015
+            title:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
             adManagerEmail: ads@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
-            nameKo: 샤또 마고 2015
     RequestReplenishment:
       name: RequestReplenishment
       description: Order more units from the factory.
@@ -4675,11 +4748,13 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             lines:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: 샤또 마고 2015
+                title:
+                  en: 샤또 마고 2015
                 unitPrice: 450000
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
-                name: Chablis "Les Clos"
+                title:
+                  en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
             fromQueue: true
@@ -4730,7 +4805,8 @@ components:
             reason: STOCK_OUT
             shortages:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: 샤또 마고 2015
+                title:
+                  en: 샤또 마고 2015
                 requested: 2
                 available: 1
               - productId: "0199a0b0-0000-7000-8000-000000000004"
@@ -4749,10 +4825,11 @@ components:
             reason: STOCK_OUT
             shortages:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
-                name: Château Margaux 2015
+                title:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
                 requested: 2
                 available: 1
-                nameKo: 샤또 마고 2015
     StockAwaited:
       name: StockAwaited
       description: "The order is queued for stock. Sent again when its position changes, and followed by `StockReserved` or `StockRejected` with the same command id."
@@ -4769,7 +4846,7 @@ components:
           - commandId
           - orderId
           - productId
-          - name
+          - title
           - position
           - waitUntil
         properties:
@@ -4779,8 +4856,8 @@ components:
             $ref: "#/components/schemas/OrderId"
           productId:
             $ref: "#/components/schemas/ProductId"
-          name:
-            type: string
+          title:
+            $ref: "#/components/schemas/LocalizedText"
           position:
             type: integer
             format: int32
@@ -4788,9 +4865,6 @@ components:
           waitUntil:
             type: string
             format: date-time
-          nameKo:
-            type: string
-            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4804,7 +4878,8 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             productId: "0199a0b0-0000-7000-8000-000000000003"
-            name: 샤또 마고 2015
+            title:
+              en: 샤또 마고 2015
             position: 7
             waitUntil: "2026-01-02T03:30:00Z"
         - name: titled
@@ -4812,10 +4887,11 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             productId: "0199a0b0-0000-7000-8000-000000000003"
-            name: Château Margaux 2015
+            title:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
             position: 7
             waitUntil: "2026-01-02T03:30:00Z"
-            nameKo: 샤또 마고 2015
     StockCommitted:
       name: StockCommitted
       description: The units of the order left the stock.
@@ -5149,6 +5225,7 @@ components:
           - name
           - locale
           - at
+          - membership
         properties:
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -5161,14 +5238,12 @@ components:
             type: string
           locale:
             type: string
-            description: "`ko` or `en`: language of the member's e-mails"
+            description: "a code such as `ko` or `en`: language of the member's e-mails"
           at:
             type: string
             format: date-time
           membership:
-            allOf:
-              - $ref: "#/components/schemas/Membership"
-            description: absent from services of the version before
+            $ref: "#/components/schemas/Membership"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5178,14 +5253,6 @@ components:
             description: The customerId.
       examples:
         - name: full
-          payload:
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            version: 1
-            email: sommelier@example.com
-            name: 김소믈리에
-            locale: ko
-            at: "2026-01-02T03:04:05.006007Z"
-        - name: membership
           payload:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             version: 1
@@ -5222,6 +5289,7 @@ components:
           - name
           - locale
           - at
+          - membership
         properties:
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -5238,9 +5306,7 @@ components:
             type: string
             format: date-time
           membership:
-            allOf:
-              - $ref: "#/components/schemas/Membership"
-            description: absent from services of the version before
+            $ref: "#/components/schemas/Membership"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5250,14 +5316,6 @@ components:
             description: The customerId.
       examples:
         - name: full
-          payload:
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            version: 2
-            email: sommelier@example.com
-            name: Kim Sommelier
-            locale: en
-            at: "2026-01-02T03:04:05.006007Z"
-        - name: membership
           payload:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             version: 2
@@ -5339,7 +5397,7 @@ components:
           contact:
             allOf:
               - $ref: "#/components/schemas/Contact"
-            description: may be kept only while the shop owes the customer money or wine; absent from services of the version before
+            description: may be kept only while the shop owes the customer money or wine; absent if a repair repeats the event after the account is gone
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5706,7 +5764,7 @@ components:
           type: string
         locale:
           type: string
-          description: '`ko` or `en`'
+          description: a code such as `ko` or `en`
       description: How staff can reach a person who no longer has an account.
     CouponCode:
       type: string
@@ -5729,21 +5787,16 @@ components:
       type: string
       format: uuid
       description: "Identifies a member. Not an e-mail address, because those change."
-    SaleId:
-      type: string
-      format: uuid
-      description: Identifies a sale, which is a release or an allocation.
     LocalizedText:
       type: object
       required:
-        - ko
         - en
       properties:
-        ko:
-          type: string
         en:
           type: string
-      description: A text of the merchant in the languages of the shop.
+      additionalProperties:
+        type: string
+      description: "A text by the codes of its languages. It always has `en`, which is shown to the readers of a language that it lacks."
     Membership:
       type: object
       required:
@@ -5802,14 +5855,14 @@ components:
       type: object
       required:
         - productId
-        - name
+        - title
         - unitPrice
         - quantity
       properties:
         productId:
           $ref: "#/components/schemas/ProductId"
-        name:
-          type: string
+        title:
+          $ref: "#/components/schemas/LocalizedText"
         unitPrice:
           type: integer
           format: int64
@@ -5817,14 +5870,11 @@ components:
         quantity:
           type: integer
           format: int32
-        nameKo:
-          type: string
-          description: the Korean title; absent from services of the version before
         packSize:
           type: integer
           format: int32
-          description: "the bottles in one unit; absent for single bottles, and from services of the version before"
-      description: An order line with the name and price that the wine had when its stock was reserved.
+          description: the bottles in one unit; absent for single bottles
+      description: An order line with the title and price that the wine had when its stock was reserved.
     ProductId:
       type: string
       format: uuid
@@ -5858,7 +5908,7 @@ components:
           description: of the merchant's terms that the customer was shown
         deliveryAddress:
           type: string
-          description: "on one line, without name and phone; absent from services of the version before"
+          description: "on one line, without name and phone; absent unless it is sent"
         replaces:
           allOf:
             - $ref: "#/components/schemas/OrderId"
@@ -5890,6 +5940,10 @@ components:
       type: string
       format: uuid
       description: Identifies a request to the factory.
+    SaleId:
+      type: string
+      format: uuid
+      description: "Identifies a sale, which is a release or an allocation."
     Shortage:
       type: object
       required:
@@ -5899,8 +5953,9 @@ components:
       properties:
         productId:
           $ref: "#/components/schemas/ProductId"
-        name:
-          type: string
+        title:
+          allOf:
+            - $ref: "#/components/schemas/LocalizedText"
           description: absent if the product does not exist
         requested:
           type: integer
@@ -5909,9 +5964,6 @@ components:
           type: integer
           format: int32
           description: units that were for sale at that moment
-        nameKo:
-          type: string
-          description: the Korean title; absent from services of the version before
       description: An order line that could not be reserved.
     WhenOutOfStock:
       type: string
