@@ -1,6 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.Language;
 import com.winemall.product.vocabulary.Named;
 import com.winemall.product.vocabulary.Term;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /// A product's country, region, grapes, foods and critics as the [TermList]s name them.
-public record Localized(Names en, Names ko, @JsonAnyGetter Map<String, Names> further) {
+public record Localized(Names en, Names ko, @JsonIgnore Map<String, Names> further) {
 
     public static Localized of(TermLists lists, Wine wine) {
         var country = lists.of(TermKind.COUNTRY).of(wine.country());
@@ -35,6 +36,11 @@ public record Localized(Names en, Names ko, @JsonAnyGetter Map<String, Names> fu
                 in.apply(Language.ENGLISH),
                 in.apply(Language.KOREAN),
                 Named.inFurtherLanguages(in));
+    }
+
+    @JsonAnyGetter
+    Map<String, Names> inFurtherLanguages() {
+        return further;
     }
 
     private static List<String> names(List<Term> terms, Language language) {

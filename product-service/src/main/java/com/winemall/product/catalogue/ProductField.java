@@ -3,6 +3,7 @@ package com.winemall.product.catalogue;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +56,11 @@ public record ProductField(String name, RecordComponent declaration) {
     /// Whether a change accepts `null`. A text that is not nullable then becomes empty.
     boolean isRemovable() {
         return isNullable() || (declaration.getType() == String.class && !isRequired());
+    }
+
+    boolean hasItemsWith(Class<? extends Annotation> constraint) {
+        return declaration.getAnnotatedType() instanceof AnnotatedParameterizedType list
+                && list.getAnnotatedActualTypeArguments()[0].isAnnotationPresent(constraint);
     }
 
     boolean has(Class<? extends Annotation> constraint) {

@@ -26,6 +26,8 @@ public class ProductSchemas implements OpenApiCustomizer {
 
     static final String CHANGE = "ProductChange";
 
+    private static final String NOT_BLANK = "^(?:" + Wine.NOT_BLANK + ")$";
+
     private static final List<ProductField> DESCRIBED =
             ProductField.ALL.stream()
                     .filter(it ->
@@ -51,11 +53,7 @@ public class ProductSchemas implements OpenApiCustomizer {
                     field.isRequired() ? value : optional(field, value),
                     field.isRequired());
             if (field.isChangeable()) {
-                add(
-                        change,
-                        field.name(),
-                        field.isRemovable() ? unconstrained(value, true) : optional(field, value),
-                        false);
+                add(change, field.name(), changed(field, value), false);
             }
             if (field.isInAnswers()) {
                 answers.forEach(it ->
@@ -82,13 +80,20 @@ public class ProductSchemas implements OpenApiCustomizer {
         }
     }
 
+    private static Schema<?> changed(ProductField field, Schema<?> value) {
+        Schema<?> changed =
+                field.isRemovable() ? unconstrained(value, true) : optional(field, value);
+        if (field.hasItemsWith(NotBlank.class)) {
+            changed.getItems().setPattern(NOT_BLANK);
+        }
+        return changed;
+    }
+
     /// Describes a value that a request may leave out.
     private static Schema<?> optional(ProductField field, Schema<?> value) {
         Schema<?> copy = AnnotationsUtils.clone(value, true);
         copy.setTypes(types(value, false));
-        return field.has(NotBlank.class)
-                ? copy.minLength(0).pattern("^(?:" + Wine.NOT_BLANK + ")$")
-                : copy;
+        return field.has(NotBlank.class) ? copy.minLength(0).pattern(NOT_BLANK) : copy;
     }
 
     private static <T> Schema<?> unconstrained(Schema<T> value, boolean isNullable) {
