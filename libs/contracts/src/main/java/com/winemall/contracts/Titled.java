@@ -3,12 +3,14 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A part of an HTTP answer that gives a wine's title as the fields `name`, `nameKo` and so on.
 /// product-service writes the titles, and the other services only pass them on.
+@JsonPropertyOrder({"productId", "name", "nameKo"})
 public interface Titled {
 
     /// Returns null if the title is not known.
