@@ -28,7 +28,7 @@ import org.springframework.test.context.TestPropertySource;
 @TestPropertySource(
         properties = {
             "winemall.dead-letter-digest.operations-address=ops@example.com",
-            "winemall.mail.staff-language=EN",
+            "winemall.mail.staff-language=en",
             "winemall.mail.unsubscribe.secret=a secret that is long enough for a test",
             "winemall.mail.ses.access-key=key",
             "winemall.mail.ses.secret-key=secret"

@@ -217,10 +217,10 @@ class MailsIT {
     }
 
     @Test
-    void a_customer_with_another_language_gets_korean_mails() {
-        database.write(List.of(mailTo(database.customer("fr"))));
+    void a_customer_whose_language_the_shop_lacks_gets_english_mails() {
+        database.write(List.of(mailTo(database.customer("xx"))));
 
-        assertThat(claim().getFirst().recipient().language()).isEqualTo(Language.KOREAN);
+        assertThat(claim().getFirst().recipient().language()).isEqualTo(Language.ENGLISH);
     }
 
     @Test
