@@ -255,7 +255,7 @@ class CorrectionIT {
         var refused = reserve(wine, 1);
         var reply = (StockRejected) replies.await(it -> it.orderId().equals(refused.orderId()));
         assertThat(reply.reason().name()).isEqualTo("PRODUCT_NOT_FOUND");
-        assertThat(reply.shortages()).singleElement().extracting("name").isNotNull();
+        assertThat(reply.shortages()).singleElement().extracting("title").isNotNull();
         commit(order, wine, 4);
 
         wines.change(wine, Map.of("forSale", true))

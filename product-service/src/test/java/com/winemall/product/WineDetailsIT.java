@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -67,15 +69,14 @@ class WineDetailsIT {
         wines.change(wine, emptied).expectBody().json(emptied);
     }
 
-    @Test
-    void a_score_above_its_scale_changes_nothing() {
+    @ParameterizedTest
+    @ValueSource(strings = {"outOf", "outof"})
+    void a_score_above_its_scale_or_with_a_misspelt_scale_changes_nothing(String scale) {
         var wine = wines.add(1);
 
         wines.change(
                         wine,
-                        Map.of(
-                                "scores",
-                                List.of(Map.of("critic", "JR", "points", 21, "outOf", 20))))
+                        Map.of("scores", List.of(Map.of("critic", "JR", "points", 21, scale, 20))))
                 .expectStatus()
                 .isBadRequest();
 
