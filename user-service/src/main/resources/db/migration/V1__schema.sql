@@ -119,6 +119,7 @@ create table mailbox_quota (
 -- All decisions, so that the shop can show that it had a consent when it sent a mail.
 create table advertising_decision (
     id          uuid primary key,
+    number      bigint      generated always as identity,
     customer_id uuid        not null references member (id) on delete cascade,
     agreed      boolean     not null,
     decided_at  timestamptz not null,

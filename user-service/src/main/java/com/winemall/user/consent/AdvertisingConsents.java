@@ -71,7 +71,7 @@ public class AdvertisingConsents {
 
     /// Returns a member's decisions, the latest first.
     public List<AdvertisingChoice> history(CustomerId id) {
-        return entries.findByCustomerIdOrderByIdDesc(id.value()).stream()
+        return entries.findByCustomerIdOrderByNumberDesc(id.value()).stream()
                 .map(ConsentEntry::choice)
                 .toList();
     }

@@ -8,7 +8,7 @@ import org.springframework.data.repository.Repository;
 
 public interface ConsentEntries extends Repository<ConsentEntry, UUID> {
 
-    List<ConsentEntry> findByCustomerIdOrderByIdDesc(UUID customerId);
+    List<ConsentEntry> findByCustomerIdOrderByNumberDesc(UUID customerId);
 
     <S extends ConsentEntry> List<S> saveAllAndFlush(Iterable<S> entries);
 }

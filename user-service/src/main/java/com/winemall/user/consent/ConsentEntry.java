@@ -3,6 +3,7 @@ package com.winemall.user.consent;
 import com.winemall.starter.jpa.EntityWithAssignedId;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.Member;
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -12,7 +13,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 
-/// One decision in the history of a member's consent. The ids are in the order of time.
+/// One decision in the history of a member's consent.
 @Entity
 @Table(name = "advertising_decision")
 public final class ConsentEntry extends EntityWithAssignedId<UUID> {
@@ -21,6 +22,11 @@ public final class ConsentEntry extends EntityWithAssignedId<UUID> {
 
     @SuppressWarnings("UnusedVariable") // Only queries read it.
     private UUID customerId;
+
+    /// The database numbers the decisions, because the clocks of instances may differ.
+    @Column(insertable = false, updatable = false)
+    @SuppressWarnings("UnusedVariable") // Only queries read it.
+    private long number;
 
     private boolean agreed;
     private Instant decidedAt;
