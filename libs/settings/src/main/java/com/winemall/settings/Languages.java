@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,6 +32,14 @@ public final class Languages {
 
     private static final List<Language> ALL =
             Stream.concat(Stream.of(ENGLISH), translated()).toList();
+
+    private static final Map<String, Language> BY_COUNTRY =
+            ALL.stream()
+                    .flatMap(language ->
+                            countriesOf(language).stream().map(it -> Map.entry(it, language)))
+                    .collect(
+                            Collectors.toMap(
+                                    Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
 
     private Languages() {}
 
@@ -82,10 +91,7 @@ public final class Languages {
 
     /// Returns the language whose file lists this country, or else English.
     static Language ofCountry(String country) {
-        return ALL.stream()
-                .filter(it -> countriesOf(it).contains(country))
-                .findFirst()
-                .orElse(ENGLISH);
+        return BY_COUNTRY.getOrDefault(country, ENGLISH);
     }
 
     private static Optional<Language> closest(String tag, Collection<Language> offered) {
