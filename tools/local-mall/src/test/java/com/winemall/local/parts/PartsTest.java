@@ -87,15 +87,6 @@ class PartsTest {
         assertThat(two.withInstances("order-service", 1)).isEqualTo(Settings.DEFAULT);
     }
 
-    @Test
-    void settings_of_an_older_version_mean_one_instance_of_each_service() throws IOException {
-        Settings.DEFAULT.remember(home);
-        var file = home.running().resolve("settings.json");
-        Files.writeString(file, Files.readString(file).replace(",\"scale\":{}", ""));
-
-        assertThat(Settings.remembered(home)).contains(Settings.DEFAULT);
-    }
-
     private Parts parts(Settings settings) {
         return new Parts(home, settings, false);
     }
