@@ -7450,7 +7450,6 @@ paths:
         required: false
         schema:
           type: string
-          pattern: ^(?:ko|en)$
       - in: query
         name: dryRun
         required: false
@@ -11006,6 +11005,7 @@ components:
       - ko
     LocalizedText:
       type: object
+      description: A text by language. It may have further languages under their codes.
       properties:
         en:
           type: string
@@ -13455,6 +13455,7 @@ components:
             type: string
             maxLength: 60
             minLength: 0
+            pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
           maxItems: 20
           minItems: 0
         price:
@@ -15206,6 +15207,7 @@ components:
       - tokenType
     Translations:
       type: object
+      description: A text by language. It may have further languages under their codes.
       properties:
         en:
           type: string
