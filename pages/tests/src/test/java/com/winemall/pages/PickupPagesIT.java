@@ -103,6 +103,7 @@ class PickupPagesIT {
         shop.orders.remove("READY");
         var order = shop.orders.get("PREPARING");
         order.put("fulfilment", Map.of("type", "PICKUP", "storeId", "s1"));
+        order.put("customerId", "kim");
         StorefrontIT.logIn(page, address);
 
         page.navigate(address + "/console/packing");
