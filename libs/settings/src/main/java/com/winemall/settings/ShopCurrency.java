@@ -6,9 +6,15 @@ import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
 import java.util.Currency;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// What customers pay with. All amounts are whole numbers of its minor unit, such as won or cents.
 public record ShopCurrency(Currency currency) {
+
+    /// A format is slow to make and not safe for threads, so each use takes a copy of one of these.
+    private static final Map<Map.Entry<Currency, Locale>, NumberFormat> FORMATS =
+            new ConcurrentHashMap<>();
 
     public ShopCurrency {
         if (currency.getDefaultFractionDigits() < 0) {
@@ -27,6 +33,12 @@ public record ShopCurrency(Currency currency) {
 
     /// An amount as customers of a language read it.
     public String format(long amount, Locale language) {
+        var shared =
+                FORMATS.computeIfAbsent(Map.entry(currency, language), _ -> formatIn(language));
+        return ((NumberFormat) shared.clone()).format(BigDecimal.valueOf(amount, digits()));
+    }
+
+    private NumberFormat formatIn(Locale language) {
         var key = "money." + currency.getCurrencyCode();
         var pattern = Messages.FORMATS.find(language, key);
         int digits = digits();
@@ -37,6 +49,6 @@ public record ShopCurrency(Currency currency) {
         format.setCurrency(currency);
         format.setMinimumFractionDigits(digits);
         format.setMaximumFractionDigits(digits);
-        return format.format(BigDecimal.valueOf(amount, digits));
+        return format;
     }
 }
