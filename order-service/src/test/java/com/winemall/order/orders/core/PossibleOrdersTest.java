@@ -43,7 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PossibleOrdersTest {
 
     private static final Path FILE =
-            Path.of("../pages/tests/src/test/resources/shop/possible-orders.jsonl");
+            project().resolve("pages/tests/src/test/resources/shop/possible-orders.jsonl");
 
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -335,4 +335,13 @@ class PossibleOrdersTest {
     }
 
     record Possible(OrderView order, List<RefundState> refunds) {}
+
+    /// The run with planted bugs starts this test in another module's directory.
+    private static Path project() {
+        var directory = Path.of("").toAbsolutePath();
+        while (!Files.isDirectory(directory.resolve(".mvn"))) {
+            directory = directory.getParent();
+        }
+        return directory;
+    }
 }
