@@ -177,7 +177,7 @@ public class OpenApiAutoConfiguration {
         }
     }
 
-    /// What [ProblemAnswers] writes. Some codes have further fields.
+    /// What `ProblemAnswers` writes. Some codes have further fields.
     private static Schema<?> problem() {
         var field =
                 of("object")
