@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Sale;
+import com.winemall.local.bench.Visitors;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrowdIT {
 
     private static final int PAGES = Integer.getInteger("mall.pages", 2_000);
-    private static final Duration LEAD = Duration.ofMinutes(3);
+
     private static final Duration KILLED_BEFORE = Duration.ofSeconds(10);
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
@@ -46,7 +47,7 @@ class CrowdIT {
                         .toList();
         var bench = new CrowdBench(MALL.parts(), addresses, MALL.client(), MALL.admin(), OUT);
         try {
-            var plan = bench.plan(Sale.Kind.RELEASE, PAGES, LEAD);
+            var plan = bench.plan(Sale.Kind.RELEASE, Visitors.returning(PAGES));
             long untilKill =
                     Duration.between(Instant.now(), plan.sale().start().minus(KILLED_BEFORE))
                             .toMillis();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Sale;
+import com.winemall.local.bench.Visitors;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class TenThousandPagesIT {
         var bench =
                 new CrowdBench(MALL.parts(), List.of(gateway), MALL.client(), MALL.admin(), OUT);
 
-        assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, 10_000, Duration.ofMinutes(3)), false))
+        assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, Visitors.returning(10_000)), false))
                 .isTrue();
         MALL.auditHolds();
     }

@@ -7,12 +7,16 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// CPU time and memory of all parts at one moment.
 ///
 /// @param parts by name; services that share a process are one entry
 /// @param generator CPU time of this process, which generates the load
 record Costs(Map<String, ProcessCost> parts, Duration generator) {
+
+    /// Simulators and the fault panel, which do not count as the mall's CPU time.
+    static final Set<String> NOT_THE_MALL = Set.of("simulators", "payments", Parts.FAULT_PANEL);
 
     static Costs now(Parts parts) {
         Map<String, ProcessCost> costs = new LinkedHashMap<>();
@@ -34,6 +38,14 @@ record Costs(Map<String, ProcessCost> parts, Duration generator) {
             return Duration.ZERO;
         }
         return then == null || then.pid() != now.pid() ? now.cpu() : now.cpu().minus(then.cpu());
+    }
+
+    /// CPU time of the services and their servers.
+    Duration mallSince(Costs earlier) {
+        return parts.keySet().stream()
+                .filter(part -> !NOT_THE_MALL.contains(part))
+                .map(part -> since(earlier, part))
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     Duration generatorSince(Costs earlier) {

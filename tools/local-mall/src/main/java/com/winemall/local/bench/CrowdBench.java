@@ -33,8 +33,6 @@ import java.util.concurrent.Future;
 public final class CrowdBench {
 
     private static final int PAGES_PER_UNIT = 10;
-    private static final int PAGES_PER_REFRESH = 10;
-    private static final int PAGES_PER_PASSWORD = 50;
     private static final int REAL_PAGES = 3;
 
     // In milliseconds.
@@ -68,13 +66,13 @@ public final class CrowdBench {
     }
 
     /// A sale and its customers.
-    public record Plan(Sale sale, List<Login> customers) {}
+    public record Plan(Sale sale, Visitors visitors, List<Login> customers) {}
 
-    /// Creates the customers, and then a sale that starts after this time.
-    public Plan plan(Sale.Kind kind, int pages, Duration lead) {
-        var customers = Customers.withLogins(pages, pages / PAGES_PER_REFRESH, admin);
-        int units = Math.ceilDiv(pages, PAGES_PER_UNIT);
-        var start = Instant.now().plus(lead).truncatedTo(ChronoUnit.SECONDS);
+    /// Creates the customers, and then their sale.
+    public Plan plan(Sale.Kind kind, Visitors visitors) {
+        var customers = Customers.withLogins(visitors.pages(), visitors.refreshing(), admin);
+        int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
+        var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
         var name = "Crowd " + start;
         var wine = kind == Sale.Kind.RELEASE ? offers.wine("Crowd", units) : "";
         var id =
@@ -83,25 +81,33 @@ public final class CrowdBench {
                     case COUPONS ->
                             offers.campaign(name, units, Map.of("validFrom", start.toString()));
                 };
-        return new Plan(new Sale(kind, id, name, wine, units, start), customers);
+        return new Plan(new Sale(kind, id, name, wine, units, start), visitors, customers);
     }
 
     /// Prints what the pages have seen.
     ///
     /// @param measuresMemory collects the services' garbage before the pages come and before they
     ///   click
-    /// @return whether every page got its answer, and exactly the units were won
+    /// @return whether every page was open at the start and got its answer, and exactly the units
+    ///   were won
     public boolean run(Plan plan, boolean measuresMemory) {
         var sale = plan.sale();
         int pages = plan.customers().size();
         print(
                 "%d pages wait for %d units at %s%s, from %s on",
                 pages, sale.units(), shop(), sale.page(), sale.start());
+        print(
+                "  they arrive within %d s; %d %% refresh their login, and %d %% type a password",
+                plan.visitors().lead().minusMillis(FIRST_ARRIVAL + ALL_WAIT).toSeconds(),
+                plan.visitors().refreshPercent(),
+                plan.visitors().passwordPercent());
         long heapBefore = measuresMemory ? liveHeap() : 0;
         int real = RealPages.installed().isPresent() ? REAL_PAGES : 0;
         if (real == 0) {
             print("  No page runs in a real browser: install Chromium or Chrome.");
         }
+        var beforeArrivals = Costs.now(parts);
+        Costs beforeCheckouts;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.execute(
                     () -> visitInBrowser(sale, plan.customers().subList(pages - real, pages)));
@@ -111,12 +117,16 @@ public final class CrowdBench {
                 threads.execute(() -> visit(plan, number, assets));
             }
             measureWaiting(sale);
+            printCpu("CPU for an arrival", beforeArrivals, results.loads.count());
             if (measuresMemory) {
                 print("  memory of an open page   %d kB", (liveHeap() - heapBefore) / pages / 1000);
             }
-            print("  loading the page         %s", results.loads);
             awaitTime(sale.start().plusMillis(THINKING_MIN + REACTION_MAX));
+            beforeCheckouts = Costs.now(parts);
             print("  answered so far          %s", results.answers);
+        }
+        if (sale.isRelease()) {
+            printCpu("CPU for a payment", beforeCheckouts, results.payments.count());
         }
         return report(sale, pages);
     }
@@ -138,7 +148,10 @@ public final class CrowdBench {
             var visit = new Visit(plan.sale(), tab, results, provider);
             tab.idleUntil(
                     between(Math.min(now() + FIRST_ARRIVAL, start - ALL_WAIT), start - ALL_WAIT));
-            visit.open(login, arrivalOf(login, number), assets);
+            visit.open(login, plan.visitors().arrivalOf(number), assets);
+            if (now() > start) {
+                results.withoutPage.incrementAndGet();
+            }
             var order = visit.click(start + between(REACTION_MIN, REACTION_MAX));
             tab.idleUntil(
                     now() + between(THINKING_MIN, order == null ? LOSERS_STAY_MAX : THINKING_MAX));
@@ -162,16 +175,6 @@ public final class CrowdBench {
             results.unableToPay.incrementAndGet();
             throw e;
         }
-    }
-
-    private static Visit.Arrival arrivalOf(Login login, int number) {
-        if (login.refreshToken() != null) {
-            return Visit.Arrival.REFRESHING;
-        }
-        // A ninth more, because a tenth of the customers is not counted here.
-        return number % (PAGES_PER_PASSWORD - PAGES_PER_PASSWORD / PAGES_PER_REFRESH) == 0
-                ? Visit.Arrival.WITH_PASSWORD
-                : Visit.Arrival.WITH_TOKEN;
     }
 
     /// The first of them clicks as early as any customer, so it often wins. It does not pay.
@@ -214,15 +217,23 @@ public final class CrowdBench {
         var before = Costs.now(parts);
         awaitTime(sale.start().minusSeconds(3));
         var after = Costs.now(parts);
-        long mall =
-                after.parts().keySet().stream()
-                        .filter(part -> !Meter.NOT_THE_MALL.contains(part))
-                        .mapToLong(part -> after.since(before, part).toMillis())
-                        .sum();
         double millis = now() - began;
         print(
                 "  cores while all wait     %.2f the mall, %.2f this generator",
-                mall / millis, after.generatorSince(before).toMillis() / millis);
+                after.mallSince(before).toMillis() / millis,
+                after.generatorSince(before).toMillis() / millis);
+    }
+
+    /// Divides all that the mall has used since that moment, so its compilers, its timers and its
+    /// mails count, too.
+    private void printCpu(String title, Costs before, int times) {
+        var after = Costs.now(parts);
+        double divisor = Math.max(times, 1);
+        print(
+                "  %-24s %.1f ms the mall, %.1f ms this generator",
+                title,
+                after.mallSince(before).toMillis() / divisor,
+                after.generatorSince(before).toMillis() / divisor);
     }
 
     private static void awaitTime(Instant time) {
@@ -257,6 +268,11 @@ public final class CrowdBench {
     }
 
     private boolean report(Sale sale, int pages) {
+        if (results.logins.count() > 0) {
+            print("  logging in               %s", results.logins);
+        }
+        print("  loading the page         %s", results.loads);
+        print("  no page at the start     %5d customers", results.withoutPage.get());
         print("  from click to answer     %s", results.answers);
         if (sale.isRelease()) {
             print("  until a winner can pay   %s", results.wins);
@@ -276,6 +292,7 @@ public final class CrowdBench {
                 sale.isRelease() ? "can pay" : "have a coupon",
                 results.wins.secondsAt(1));
         return results.errors.isEmpty()
+                && results.withoutPage.get() == 0
                 && results.answers.count() == pages
                 && results.wins.count() == sale.units();
     }

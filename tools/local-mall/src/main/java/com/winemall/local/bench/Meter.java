@@ -3,14 +3,10 @@ package com.winemall.local.bench;
 import com.winemall.local.parts.Parts;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Set;
 import java.util.function.IntPredicate;
 
 /// Measures throughput, latency and CPU time under a load.
 final class Meter {
-
-    /// Simulators and the fault panel, which do not count as the mall's CPU time.
-    static final Set<String> NOT_THE_MALL = Set.of("simulators", "payments", Parts.FAULT_PANEL);
 
     private final Parts parts;
     private final Load load;
@@ -34,19 +30,16 @@ final class Meter {
     }
 
     private void print(String kind, String done, Load.Result result, Costs before, Costs after) {
-        var server = Duration.ZERO;
+
         var perPart = new StringBuilder();
         for (var part : after.parts().keySet()) {
             var cpu = after.since(before, part);
-            if (!NOT_THE_MALL.contains(part)) {
-                server = server.plus(cpu);
-            }
             perPart.append(
                     "      %-22s %6.2f s per 1,000%s%n"
                             .formatted(
                                     part,
                                     perThousand(cpu, result),
-                                    NOT_THE_MALL.contains(part) ? "  (not the mall's)" : ""));
+                                    Costs.NOT_THE_MALL.contains(part) ? "  (not the mall's)" : ""));
         }
         out.printf(
                 """
@@ -66,7 +59,7 @@ final class Meter {
                 result.wrong(),
                 result.millisAt(50),
                 result.millisAt(99),
-                perThousand(server, result),
+                perThousand(after.mallSince(before), result),
                 perThousand(after.generatorSince(before), result),
                 after.residentBytes() / (1024 * 1024),
                 perPart);

@@ -10,11 +10,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// What the pages of a crowd have seen.
 final class Results {
 
+    final Times logins = new Times();
     final Times loads = new Times();
     final Times answers = new Times();
     final Times wins = new Times();
     final Times checkouts = new Times();
     final Times payments = new Times();
+
+    /// The customers who came in time, and whose page was not ready when the sale started.
+    final AtomicInteger withoutPage = new AtomicInteger();
 
     /// The winners who saw an error after their order had become payable.
     final AtomicInteger unableToPay = new AtomicInteger();

@@ -62,7 +62,11 @@ final class Visit {
             case WITH_TOKEN -> tab.setCookie("access", login.accessToken());
             case REFRESHING ->
                     tab.setCookie("refresh", Objects.requireNonNull(login.refreshToken()));
-            case WITH_PASSWORD -> logIn(login, assets);
+            case WITH_PASSWORD -> {
+                long came = now();
+                logIn(login, assets);
+                results.logins.addSince(came);
+            }
         }
         long began = now();
         var document = tab.get(sale.page()).text();

@@ -4,6 +4,7 @@ import com.winemall.local.bench.Bench;
 import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Load;
 import com.winemall.local.bench.Sale;
+import com.winemall.local.bench.Visitors;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Ledger;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private static final int PAGES_MIN = 10;
     private static final int LEAD_MIN = 25;
+    private static final Visitors RETURNING = Visitors.returning(PAGES_MAX);
 
     /// The benchmarks.
     enum Kind {
@@ -69,8 +71,22 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--lead",
             description =
-                    "For release and coupons: seconds in which the pages arrive (default: ${DEFAULT-VALUE}).")
-    int lead = 180;
+                    "For release and coupons: seconds until the start, in all but 20 of which the pages arrive (default: ${DEFAULT-VALUE}).")
+    long lead = RETURNING.lead().toSeconds();
+
+    @Option(
+            names = "--refreshes",
+            paramLabel = "PERCENT",
+            description =
+                    "For release and coupons: the share that refreshes an expired login (default: ${DEFAULT-VALUE}).")
+    int refreshes = RETURNING.refreshPercent();
+
+    @Option(
+            names = "--passwords",
+            paramLabel = "PERCENT",
+            description =
+                    "For release and coupons: the share that types a password (default: ${DEFAULT-VALUE}). The rest has a valid token.")
+    int passwords = RETURNING.passwordPercent();
 
     @Option(
             names = "--memory",
@@ -112,6 +128,11 @@ public final class BenchCommand implements Callable<Integer> {
                     "--pages is a number from %d to %d, and --lead is at least %d"
                             .formatted(PAGES_MIN, PAGES_MAX, LEAD_MIN));
         }
+        if (refreshes < 0 || passwords < 0 || refreshes > 100 - passwords) {
+            throw new Failure(
+                    "--refreshes and --passwords are percentages, and at most 100 together");
+        }
+        var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
         var bench =
                 new CrowdBench(
                         context.parts(),
@@ -119,6 +140,6 @@ public final class BenchCommand implements Callable<Integer> {
                         context.mall(),
                         context.adminToken(),
                         spec.commandLine().getOut());
-        return bench.run(bench.plan(kind, pages, Duration.ofSeconds(lead)), memory);
+        return bench.run(bench.plan(kind, visitors), memory);
     }
 }
