@@ -1,5 +1,6 @@
 package com.winemall.gateway.authentication;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -8,7 +9,7 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
 /// Login by cookie, for browsers. user-service sets the cookies at `/api/session`.
-final class AccessCookie {
+public final class AccessCookie {
 
     /// The pattern matches the decoded path, as the routes and user-service do.
     private static final PathPattern SESSION =
@@ -19,10 +20,16 @@ final class AccessCookie {
 
     private static final String HTTP_ACCESS = "access";
 
+    private static final Pattern SCHEME = Pattern.compile("^https?://");
+
     private AccessCookie() {}
 
+    public static String name(boolean isHttps) {
+        return isHttps ? HTTPS_ACCESS : HTTP_ACCESS;
+    }
+
     static @Nullable String of(ServerHttpRequest request) {
-        var name = "https".equals(request.getURI().getScheme()) ? HTTPS_ACCESS : HTTP_ACCESS;
+        var name = name("https".equals(request.getURI().getScheme()));
         var cookie = request.getCookies().getFirst(name);
         return cookie == null ? null : cookie.getValue();
     }
@@ -32,11 +39,16 @@ final class AccessCookie {
         return SESSION.matches(request.getPath().pathWithinApplication());
     }
 
-    /// Browsers attach cookies to requests that other sites start. Requests that change something,
-    /// and WebSockets, are therefore accepted from our own pages only.
     static boolean isSameOrigin(ServerHttpRequest request) {
         var headers = request.getHeaders();
-        if (request.getMethod().equals(HttpMethod.GET) && headers.getUpgrade() == null) {
+        return isSameOrigin(request.getMethod(), headers, headers.getFirst(HttpHeaders.HOST));
+    }
+
+    /// Browsers attach cookies to requests that other sites start. Requests that change something,
+    /// and WebSockets, are therefore accepted from our own pages only.
+    public static boolean isSameOrigin(
+            HttpMethod method, HttpHeaders headers, @Nullable String host) {
+        if (method.equals(HttpMethod.GET) && headers.getUpgrade() == null) {
             return true;
         }
         var site = headers.getFirst("Sec-Fetch-Site");
@@ -46,7 +58,6 @@ final class AccessCookie {
         // `Sec-Fetch-Site` is missing in Chromium's WebSocket handshake, and over plain HTTP to any
         // host but localhost. The origin is compared with the host instead.
         var origin = headers.getOrigin();
-        var host = headers.getFirst(HttpHeaders.HOST);
-        return origin != null && origin.replaceFirst("^https?://", "").equalsIgnoreCase(host);
+        return origin != null && SCHEME.matcher(origin).replaceFirst("").equalsIgnoreCase(host);
     }
 }

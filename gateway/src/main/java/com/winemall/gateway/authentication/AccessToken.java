@@ -37,7 +37,7 @@ public final class AccessToken {
     ///
     /// @return null if there is no token, or if it is in the cookie of a cross-site request
     public static @Nullable String of(ServerHttpRequest request) {
-        var token = BearerToken.of(request);
+        var token = BearerToken.of(request.getHeaders());
         return token == null && AccessCookie.isSameOrigin(request)
                 ? AccessCookie.of(request)
                 : token;

@@ -73,7 +73,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                             ? new CrossSiteRequest()
                             : new Anonymous());
         }
-        var token = BearerToken.of(request);
+        var token = BearerToken.of(request.getHeaders());
         if (token != null) {
             return identities.verify(token);
         }
@@ -149,7 +149,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     /// Services expect the token in the `Authorization` header.
     private static ServerWebExchange withAuthorization(ServerWebExchange exchange) {
         var request = exchange.getRequest();
-        var cookie = BearerToken.of(request) == null ? AccessCookie.of(request) : null;
+        var cookie = BearerToken.of(request.getHeaders()) == null ? AccessCookie.of(request) : null;
         return cookie == null
                 ? exchange
                 : exchange.mutate()

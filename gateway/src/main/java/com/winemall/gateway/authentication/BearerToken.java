@@ -3,10 +3,9 @@ package com.winemall.gateway.authentication;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.server.reactive.ServerHttpRequest;
 
 /// Access tokens that clients send in a header.
-final class BearerToken {
+public final class BearerToken {
 
     private static final String SCHEME = "Bearer ";
     private static final String INVALID = "";
@@ -15,14 +14,14 @@ final class BearerToken {
 
     /// Returns null if the request has no token. If `Authorization` has another scheme than
     /// `Bearer`, it returns an empty token, which fails verification.
-    static @Nullable String of(ServerHttpRequest request) {
-        var authorization = request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION);
+    public static @Nullable String of(HttpHeaders headers) {
+        var authorization = headers.getFirst(HttpHeaders.AUTHORIZATION);
         if (authorization != null) {
             return authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                     ? authorization.substring(SCHEME.length()).strip()
                     : INVALID;
         }
-        var protocols = request.getHeaders().getFirst("Sec-WebSocket-Protocol");
+        var protocols = headers.getFirst("Sec-WebSocket-Protocol");
         return protocols == null ? null : fromSubprotocols(protocols);
     }
 

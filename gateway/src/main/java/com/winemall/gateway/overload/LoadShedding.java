@@ -22,7 +22,6 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
-import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -33,7 +32,7 @@ import reactor.core.publisher.Mono;
 /// route is looked for, a token is verified or Redis is asked, so a refusal is cheap.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
-class LoadShedding implements WebFilter {
+public class LoadShedding implements WebFilter {
 
     /// This is the lowest urgency in the header `Priority` (RFC 9218). Pages send it when they
     /// poll.
@@ -86,36 +85,55 @@ class LoadShedding implements WebFilter {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         var request = exchange.getRequest();
-        var priority = priorityOf(request);
-        if (load.admits(priority)) {
+        if (!sheds(priorityOf(request))) {
             return isReading(request)
                     ? load.countRequest(chain.filter(exchange), exchange)
                     : chain.filter(exchange);
         }
+        if (!isForDocument(request.getHeaders())) {
+            return problems.unavailable(exchange);
+        }
+        var response = exchange.getResponse();
+        response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
+        return response.writeWith(
+                Mono.just(response.bufferFactory().wrap(busyPage(response.getHeaders()))));
+    }
+
+    /// Whether a request that does not pass this filter has to be refused now.
+    public boolean sheds(HttpMethod method, String path, HttpHeaders headers) {
+        return sheds(priorityOf(method, path, headers));
+    }
+
+    private boolean sheds(Priority priority) {
+        if (load.admits(priority)) {
+            return false;
+        }
         Objects.requireNonNull(shed.get(priority)).increment();
-        return isForDocument(request)
-                ? busyPage(exchange.getResponse())
-                : problems.unavailable(exchange);
+        return true;
     }
 
     private static Priority priorityOf(ServerHttpRequest request) {
-        if (!request.getMethod().equals(HttpMethod.GET)) {
+        var path = request.getPath().value();
+        var priority = priorityOf(request.getMethod(), path, request.getHeaders());
+        boolean isForCatalogue =
+                request.getMethod().equals(HttpMethod.GET)
+                        && path.startsWith("/api/")
+                        && PublicPaths.include(request);
+        return priority == Priority.BUYING && isForCatalogue ? Priority.BROWSING : priority;
+    }
+
+    private static Priority priorityOf(HttpMethod method, String path, HttpHeaders headers) {
+        if (!method.equals(HttpMethod.GET)) {
             return Priority.BUYING;
         }
-        var path = request.getPath().value();
-        if (BACKGROUND.equals(request.getHeaders().getFirst("Priority"))
-                || path.equals(VISITORS_CONNECTION)) {
+        if (BACKGROUND.equals(headers.getFirst("Priority")) || path.equals(VISITORS_CONNECTION)) {
             return Priority.WATCHING;
         }
         // Customers pay on these pages, and return to them from the payment provider.
         if (path.startsWith("/orders/") || path.startsWith("/pay/")) {
             return Priority.BUYING;
         }
-        return isUpgrade(request)
-                        || isForDocument(request)
-                        || (path.startsWith("/api/") && PublicPaths.include(request))
-                ? Priority.BROWSING
-                : Priority.BUYING;
+        return isUpgrade(headers) || isForDocument(headers) ? Priority.BROWSING : Priority.BUYING;
     }
 
     /// Only GET requests without a body count as load. A client could announce a body and never
@@ -123,34 +141,33 @@ class LoadShedding implements WebFilter {
     private static boolean isReading(ServerHttpRequest request) {
         var headers = request.getHeaders();
         return request.getMethod().equals(HttpMethod.GET)
-                && !isUpgrade(request)
+                && !isUpgrade(headers)
                 && headers.getContentLength() <= 0
                 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
     }
 
-    private static boolean isUpgrade(ServerHttpRequest request) {
-        return request.getHeaders().getUpgrade() != null;
+    private static boolean isUpgrade(HttpHeaders headers) {
+        return headers.getUpgrade() != null;
     }
 
-    private static boolean isForDocument(ServerHttpRequest request) {
-        var accepted = request.getHeaders().getFirst(HttpHeaders.ACCEPT);
+    public static boolean isForDocument(HttpHeaders headers) {
+        var accepted = headers.getFirst(HttpHeaders.ACCEPT);
         return accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE);
     }
 
-    /// Browsers ignore `Retry-After`, but obey `Refresh`.
-    private Mono<Void> busyPage(ServerHttpResponse response) {
+    /// Sets the headers of the busy page, and returns its body. Browsers ignore `Retry-After`, but
+    /// obey `Refresh`.
+    public byte[] busyPage(HttpHeaders headers) {
         var seconds =
                 Integer.toString(
                         RELOAD_SECONDS_MIN
                                 + Math.floorMod(documents.getAndIncrement(), RELOAD_TIMES));
-        var headers = response.getHeaders();
-        response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
         headers.setContentType(MediaType.TEXT_HTML);
         headers.setContentLength(BUSY_PAGE.length);
         headers.setCacheControl("no-store");
         headers.set(HttpHeaders.RETRY_AFTER, seconds);
         headers.set("Refresh", seconds);
-        return response.writeWith(Mono.just(response.bufferFactory().wrap(BUSY_PAGE)));
+        return BUSY_PAGE;
     }
 
     private static String busyParagraphs() {

@@ -25,14 +25,20 @@ public class ProblemWriter {
         var response = exchange.getResponse();
         var headers = response.getHeaders();
         response.setStatusCode(problem.status);
-        headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
-        headers.setCacheControl("no-store");
-        if (problem == GatewayProblem.UNAUTHENTICATED) {
-            headers.set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-        }
+        describe(problem, headers);
         var document = document(problem, detail, exchange.getRequest().getURI().getRawPath());
         headers.setContentLength(document.length);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(document)));
+    }
+
+    /// Sets the headers of a problem document, in place of those of the response that has failed.
+    public static void describe(GatewayProblem problem, HttpHeaders headers) {
+        headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
+        headers.setCacheControl("no-store");
+        headers.remove(HttpHeaders.CONTENT_ENCODING);
+        if (problem == GatewayProblem.UNAUTHENTICATED) {
+            headers.set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
+        }
     }
 
     public Mono<Void> tooManyRequests(ServerWebExchange exchange, Duration wait) {

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// Token buckets in this gateway's memory, for the time in which Redis does not answer. They start
-/// full, and a client that reaches several gateways has a bucket in each.
+/// Token buckets in this gateway's memory, for direct routes and for the time in which Redis does
+/// not answer. They start full, and a client that reaches several gateways has a bucket in each.
 final class LocalBuckets {
 
     private static final int BUCKETS_MAX = 50_000;

@@ -54,6 +54,12 @@ public class RateLimiter {
                 .map(RateLimiter::permit);
     }
 
+    /// Like [#acquire], with buckets that only this gateway has. This is for the requests that each
+    /// visitor of a crowd sends, which cost less than a call to Redis.
+    public Permit acquireLocally(boolean credentials, Client client) {
+        return permit(local.take(bucketsOf(client, credentials)));
+    }
+
     private List<Limit> bucketsOf(Client client, boolean credentials) {
         var limits = credentials ? settings.credentials() : settings.ordinary();
         var kind = credentials ? "c" : "o";

@@ -38,10 +38,14 @@ class Drain implements WebFilter, SmartLifecycle {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        if (draining && exchange.getRequest().getHeaders().getUpgrade() == null) {
-            exchange.getResponse().getHeaders().set(HttpHeaders.CONNECTION, "close");
-        }
+        announce(exchange.getRequest().getHeaders(), exchange.getResponse().getHeaders());
         return chain.filter(exchange);
+    }
+
+    void announce(HttpHeaders request, HttpHeaders response) {
+        if (draining && request.getUpgrade() == null) {
+            response.set(HttpHeaders.CONNECTION, "close");
+        }
     }
 
     @Override

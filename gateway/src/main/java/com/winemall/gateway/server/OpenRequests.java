@@ -3,6 +3,7 @@ package com.winemall.gateway.server;
 import com.winemall.gateway.ratelimit.Budget;
 import com.winemall.gateway.ratelimit.Budgets;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import java.util.function.Supplier;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -45,9 +46,22 @@ class OpenRequests implements WebFilter {
         var held = Disposables.swap();
         exchange.getResponse()
                 .beforeCommit(() -> Mono.fromRunnable(() -> holdResponse(exchange, client, held)));
-        return requests.during(client, () -> chain.filter(exchange))
-                .doFinally(_ -> held.dispose())
+        return during(client, () -> chain.filter(exchange)).doFinally(_ -> held.dispose());
+    }
+
+    Mono<Void> during(Client client, Supplier<Mono<Void>> serving) {
+        return requests.during(client, serving)
                 .contextWrite(context -> context.put(Client.class, client));
+    }
+
+    /// Counts the response of a [DirectRoute] until it has been written.
+    Mono<Void> whileSending(Client client, int length, Supplier<Mono<Void>> sending) {
+        return length > LONG_RESPONSE_BYTES
+                ? Mono.using(
+                        () -> longResponses.take(client, length),
+                        _ -> sending.get(),
+                        Budget.Lease::close)
+                : Mono.defer(sending);
     }
 
     /// The gateway's own responses, such as the sitemap, stay in its memory until the client has

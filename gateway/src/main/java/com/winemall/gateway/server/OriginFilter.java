@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -71,17 +72,26 @@ class OriginFilter implements WebFilter {
         var request = exchange.getRequest();
         var origin = request.getHeaders().getOrigin();
         var called = request.getURI().getScheme() + "://" + request.getURI().getRawAuthority();
+        return problems.write(exchange, GatewayProblem.FORBIDDEN, explainRefusal(origin, called));
+    }
+
+    /// The rule for a [DirectRoute]. Its responses have no CORS headers, because other origins need
+    /// only the WebSocket.
+    boolean allows(@Nullable String origin, String called) {
+        return origin == null
+                || origin.equalsIgnoreCase(called)
+                || cors.checkOrigin(origin) != null;
+    }
+
+    /// Warns the operator, and returns the explanation for the client.
+    String explainRefusal(@Nullable String origin, String called) {
         if (isWarningDue()) {
             log.atWarn()
                     .addKeyValue("origin", origin)
                     .addKeyValue("called", called)
                     .log("cross-origin request refused. " + ADVICE);
         }
-        return problems.write(
-                exchange,
-                GatewayProblem.FORBIDDEN,
-                "Pages of %s may not send this request to %s. %s"
-                        .formatted(origin, called, ADVICE));
+        return "Pages of %s may not send this request to %s. %s".formatted(origin, called, ADVICE);
     }
 
     private boolean isWarningDue() {

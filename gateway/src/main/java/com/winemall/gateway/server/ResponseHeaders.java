@@ -4,6 +4,7 @@ import com.winemall.gateway.tracing.RequestTrace;
 import java.time.Clock;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -25,15 +26,21 @@ class ResponseHeaders implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        var headers = exchange.getResponse().getHeaders();
+        addTo(
+                exchange.getResponse().getHeaders(),
+                "https".equals(exchange.getRequest().getURI().getScheme()),
+                RequestTrace.of(exchange).id());
+        return chain.filter(exchange);
+    }
+
+    void addTo(HttpHeaders headers, boolean isHttps, String traceId) {
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("X-Frame-Options", "DENY");
         headers.set("Referrer-Policy", "no-referrer");
-        if ("https".equals(exchange.getRequest().getURI().getScheme())) {
+        if (isHttps) {
             headers.set("Strict-Transport-Security", "max-age=31536000");
         }
-        headers.set("X-Request-Id", RequestTrace.of(exchange).id());
+        headers.set("X-Request-Id", traceId);
         headers.set("X-Server-Time", Long.toString(clock.millis()));
-        return chain.filter(exchange);
     }
 }

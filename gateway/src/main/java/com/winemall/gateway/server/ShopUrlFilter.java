@@ -1,6 +1,7 @@
 package com.winemall.gateway.server;
 
 import com.winemall.settings.ShopUrl;
+import io.netty.handler.codec.http.HttpScheme;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
@@ -12,6 +13,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerRequest;
 
 /// Gives requests for the shop's host the scheme and port of `winemall.shop.url`. A proxy ends TLS
 /// and may drop the port from `Host`, but origin checks, cookies and the return from a payment need
@@ -30,13 +32,24 @@ class ShopUrlFilter implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         var request = exchange.getRequest();
         return chain.filter(
-                shop != null && isFor(shop, request) && !isAt(shop, request)
+                shop != null
+                                && isFor(shop, request.getHeaders().getFirst(HttpHeaders.HOST))
+                                && !isAt(shop, request)
                         ? exchange.mutate().request(at(shop, request)).build()
                         : exchange);
     }
 
-    private static boolean isFor(URI shop, ServerHttpRequest request) {
-        var host = request.getHeaders().getFirst(HttpHeaders.HOST);
+    /// Returns the origin that a request of a [DirectRoute] has called, by the same rule.
+    String originOf(HttpServerRequest request) {
+        if (shop != null && isFor(shop, request.requestHeaders().get(HttpHeaders.HOST))) {
+            return shop.toString();
+        }
+        var scheme = request.scheme().equals("https") ? HttpScheme.HTTPS : HttpScheme.HTTP;
+        var host = scheme + "://" + request.hostName();
+        return request.hostPort() == scheme.port() ? host : host + ":" + request.hostPort();
+    }
+
+    private static boolean isFor(URI shop, @Nullable String host) {
         return shop.getHost().equalsIgnoreCase(host) || shop.getAuthority().equalsIgnoreCase(host);
     }
 

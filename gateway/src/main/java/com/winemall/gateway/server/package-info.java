@@ -1,5 +1,6 @@
 /// How the web server accepts connections and requests.
-@ApplicationModule(allowedDependencies = {"authentication", "problem", "ratelimit", "tracing"})
+@ApplicationModule(
+        allowedDependencies = {"authentication", "overload", "problem", "ratelimit", "tracing"})
 @NullMarked
 package com.winemall.gateway.server;
 

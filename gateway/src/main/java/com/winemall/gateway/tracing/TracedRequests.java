@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.propagation.Propagator;
+import io.opentelemetry.sdk.trace.IdGenerator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +32,7 @@ import reactor.core.publisher.Mono;
 /// replaces Spring's observation of requests, which took a fifth of a request's processor time.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
-class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
+public class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
 
     private static final List<HttpMethod> METHODS = List.of(HttpMethod.values());
     private static final String OTHER = "OTHER";
@@ -47,14 +48,30 @@ class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        var span =
-                propagator
-                        .extract(exchange.getRequest().getHeaders(), TracedRequests::header)
-                        .kind(Span.Kind.SERVER)
-                        .start();
+        var span = start(exchange.getRequest().getHeaders());
         exchange.getAttributes()
                 .put(RequestTrace.ATTRIBUTE, new RequestTrace(span, System.nanoTime()));
         return chain.filter(exchange);
+    }
+
+    private Span start(HttpHeaders headers) {
+        return propagator.extract(headers, TracedRequests::header).kind(Span.Kind.SERVER).start();
+    }
+
+    /// Returns the id for a request that gets no span, because it has no call of its own to a
+    /// service. It is the id of the client's trace, if the client has sent one.
+    public String traceIdOf(HttpHeaders headers) {
+        if (!headers.containsHeader("traceparent")) {
+            return IdGenerator.random().generateTraceId();
+        }
+        var span = start(headers);
+        span.abandon();
+        return span.context().traceId();
+    }
+
+    /// Times a request that has not passed this filter.
+    public void record(HttpMethod method, String route, HttpStatusCode status, long startNanos) {
+        record(new Kind(method(method), route, status), startNanos);
     }
 
     @Override
@@ -66,9 +83,9 @@ class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
 
     private void end(ServerHttpRequest request, ServerHttpResponse response) {
         if (request.getAttributes().get(RequestTrace.ATTRIBUTE) instanceof RequestTrace trace) {
-            var kind = new Kind(method(request), route(request), response.getStatusCode());
-            timers.computeIfAbsent(kind, this::timer)
-                    .record(System.nanoTime() - trace.startNanos(), TimeUnit.NANOSECONDS);
+            var kind =
+                    new Kind(method(request.getMethod()), route(request), response.getStatusCode());
+            record(kind, trace.startNanos());
             if (!trace.span().isNoop()) {
                 trace.span()
                         .name(kind.method() + " " + kind.route())
@@ -76,6 +93,11 @@ class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
             }
             trace.span().end();
         }
+    }
+
+    private void record(Kind kind, long startNanos) {
+        timers.computeIfAbsent(kind, this::timer)
+                .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
     }
 
     private Timer timer(Kind kind) {
@@ -88,8 +110,8 @@ class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
 
     /// Unknown methods share one tag. Clients can send any method, and each would otherwise become
     /// a time series.
-    private static String method(ServerHttpRequest request) {
-        return METHODS.contains(request.getMethod()) ? request.getMethod().name() : OTHER;
+    private static String method(HttpMethod method) {
+        return METHODS.contains(method) ? method.name() : OTHER;
     }
 
     private static String route(ServerHttpRequest request) {

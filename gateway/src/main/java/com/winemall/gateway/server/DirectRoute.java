@@ -1,0 +1,24 @@
+package com.winemall.gateway.server;
+
+import org.springframework.http.HttpMethod;
+import reactor.core.publisher.Mono;
+
+/// A kind of request that each visitor of a crowd sends. The web server answers it without Spring's
+/// filters and routing, which cost more than such an answer does (ADR 76).
+///
+/// [DirectRoutes] applies the rules that hold for all requests. The route itself authenticates the
+/// caller and applies rate limits, if it needs them. The request's body is not read.
+
+public interface DirectRoute {
+
+    /// The tag `uri` of its requests in the metrics.
+    String name();
+
+    /// This is called for each request to the gateway, so it has to be cheap.
+    ///
+    /// @param path as the client has written it, without the query
+    boolean matches(HttpMethod method, String path);
+
+    /// Responds without blocking the calling thread.
+    Mono<Void> answer(DirectExchange exchange);
+}

@@ -1,0 +1,125 @@
+package com.winemall.gateway.server;
+
+import com.winemall.gateway.overload.LoadShedding;
+import com.winemall.gateway.problem.GatewayProblem;
+import com.winemall.gateway.problem.ProblemWriter;
+import com.winemall.gateway.ratelimit.OverBudget;
+import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import com.winemall.gateway.tracing.TracedRequests;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.reactor.netty.NettyRouteProvider;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.netty.channel.AbortedException;
+import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.HttpServerResponse;
+import reactor.netty.http.server.HttpServerRoutes;
+
+/// Hands requests to each [DirectRoute]. It first applies the rules of the web filters, in their
+/// order. Each rule stays in the class of its filter, so both kinds of request have the same ones.
+
+@Component
+class DirectRoutes implements NettyRouteProvider {
+
+    private static final Logger log = LoggerFactory.getLogger(DirectRoutes.class);
+
+    private final List<DirectRoute> all;
+    private final TracedRequests metrics;
+    private final ShopUrlFilter shopUrl;
+    private final Drain drain;
+    private final ResponseHeaders responseHeaders;
+    private final LoadShedding shedding;
+    private final OpenRequests open;
+    private final OriginFilter origins;
+    private final ProblemWriter problems;
+
+    DirectRoutes(
+            List<DirectRoute> all,
+            TracedRequests metrics,
+            ShopUrlFilter shopUrl,
+            Drain drain,
+            ResponseHeaders responseHeaders,
+            LoadShedding shedding,
+            OpenRequests open,
+            OriginFilter origins,
+            ProblemWriter problems) {
+        this.all = all;
+        this.metrics = metrics;
+        this.shopUrl = shopUrl;
+        this.drain = drain;
+        this.responseHeaders = responseHeaders;
+        this.shedding = shedding;
+        this.open = open;
+        this.origins = origins;
+        this.problems = problems;
+    }
+
+    @Override
+    public HttpServerRoutes apply(HttpServerRoutes routes) {
+        for (var route : all) {
+            routes.route(
+                    request ->
+                            route.matches(
+                                    HttpMethod.valueOf(request.method().name()),
+                                    DirectExchange.pathOf(request)),
+                    (request, response) -> serve(route, request, response));
+        }
+        return routes;
+    }
+
+    private Mono<Void> serve(
+            DirectRoute route, HttpServerRequest request, HttpServerResponse response) {
+        long start = System.nanoTime();
+        var exchange =
+                new DirectExchange(request, response, shopUrl.originOf(request), problems, open);
+        var id = metrics.traceIdOf(exchange.headers());
+        drain.announce(exchange.headers(), exchange.responseHeaders());
+        responseHeaders.addTo(exchange.responseHeaders(), exchange.isHttps(), id);
+        return admit(route, exchange)
+                .onErrorResume(failure ->
+                        response.hasSentHeaders() || failure instanceof AbortedException
+                                ? Mono.error(failure)
+                                : fail(exchange, id, failure))
+                .doFinally(_ ->
+                        metrics.record(
+                                exchange.method(),
+                                route.name(),
+                                HttpStatusCode.valueOf(response.status().code()),
+                                start));
+    }
+
+    private Mono<Void> admit(DirectRoute route, DirectExchange exchange) {
+        var headers = exchange.headers();
+        if (shedding.sheds(exchange.method(), exchange.path(), headers)) {
+            return LoadShedding.isForDocument(headers)
+                    ? exchange.send(
+                            HttpStatus.SERVICE_UNAVAILABLE.value(),
+                            shedding.busyPage(exchange.responseHeaders()))
+                    : exchange.unavailable();
+        }
+        if (!origins.allows(headers.getOrigin(), exchange.origin())) {
+            return exchange.refuse(
+                    GatewayProblem.FORBIDDEN,
+                    origins.explainRefusal(headers.getOrigin(), exchange.origin()));
+        }
+        return open.during(new Client(null, exchange.address()), () -> route.answer(exchange));
+    }
+
+    private static Mono<Void> fail(DirectExchange exchange, String id, Throwable failure) {
+        if (failure instanceof OverBudget refusal) {
+            return refusal.isOwnShare()
+                    ? exchange.tooManyRequests(ProblemWriter.RETRY_AFTER)
+                    : exchange.unavailable();
+        }
+        log.atError()
+                .addKeyValue("traceId", id)
+                .addKeyValue("path", exchange.path())
+                .log("unexpected error", failure);
+        return exchange.refuse(GatewayProblem.INTERNAL_ERROR, "The error was logged");
+    }
+}
