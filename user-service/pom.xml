@@ -48,6 +48,19 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Only for its builds of libsodium, which hash passwords faster. -->
+      <groupId>com.goterl</groupId>
+      <artifactId>lazysodium-java</artifactId>
+      <version>5.2.0</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Login at OpenID Connect providers. -->
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-oauth2-client</artifactId>

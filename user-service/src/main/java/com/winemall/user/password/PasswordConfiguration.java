@@ -7,7 +7,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
@@ -24,12 +23,7 @@ class PasswordConfiguration {
     /// [PasswordSettings] need the least memory.
     @Bean
     PasswordEncoder passwordEncoder(PasswordSettings settings) {
-        return new Argon2PasswordEncoder(
-                SALT_BYTES,
-                HASH_BYTES,
-                LANES,
-                settings.hashMemoryKilobytes(),
-                settings.hashIterations());
+        return new Argon2Encoder(settings, Libsodium::load);
     }
 
     /// The cost of password hashing. A stored hash contains its own parameters, so memory and

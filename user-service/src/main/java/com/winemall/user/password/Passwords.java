@@ -133,13 +133,7 @@ public class Passwords implements AutoCloseable {
     /// Random bytes in the format of an Argon2 hash with the same costs. Hashing a password instead
     /// would slow down each start.
     private String unmatched(String salt) {
-        return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"
-                .formatted(
-                        settings.hashMemoryKilobytes(),
-                        settings.hashIterations(),
-                        PasswordConfiguration.LANES,
-                        salt,
-                        randomBytes(PasswordConfiguration.HASH_BYTES));
+        return Argon2Encoder.format(settings, salt, randomBytes(PasswordConfiguration.HASH_BYTES));
     }
 
     private static String randomBytes(int count) {

@@ -1,0 +1,89 @@
+package com.winemall.user.password;
+
+import static com.winemall.user.password.PasswordConfiguration.HASH_BYTES;
+import static com.winemall.user.password.PasswordConfiguration.LANES;
+import static com.winemall.user.password.PasswordConfiguration.SALT_BYTES;
+
+import com.winemall.user.password.PasswordConfiguration.PasswordSettings;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
+import org.springframework.security.crypto.codec.Utf8;
+import org.springframework.security.crypto.keygen.KeyGenerators;
+import org.springframework.util.function.SingletonSupplier;
+
+/// Computes the same hashes as Spring Security's encoder with [Libsodium], in less than a third of
+/// the time. Spring Security's code is used where that library cannot be loaded.
+final class Argon2Encoder extends Argon2PasswordEncoder {
+
+    /// The hashes that this shop writes: one lane, 16 bytes of salt and 32 bytes of hash.
+    private static final Pattern HASH =
+            Pattern.compile(
+                    "\\$argon2id\\$v=19\\$m=(?<memory>\\d+),t=(?<iterations>\\d+),p=1"
+                            + "\\$(?<salt>[^$]{22})\\$(?<hash>[^$]{43})");
+
+    private final PasswordSettings settings;
+    private final SingletonSupplier<Optional<Libsodium>> library;
+
+    /// @param library is called for the first hash, so that it does not slow down the start
+    Argon2Encoder(PasswordSettings settings, Supplier<Optional<Libsodium>> library) {
+        super(
+                SALT_BYTES,
+                HASH_BYTES,
+                LANES,
+                settings.hashMemoryKilobytes(),
+                settings.hashIterations());
+        this.settings = settings;
+        this.library = SingletonSupplier.of(library);
+    }
+
+    @Override
+    protected String encodeNonNullPassword(String password) {
+        var sodium = library.obtain().orElse(null);
+        if (sodium == null) {
+            return super.encodeNonNullPassword(password);
+        }
+        var salt = KeyGenerators.secureRandom(SALT_BYTES).generateKey();
+        var hash =
+                sodium.argon2id(
+                        Utf8.encode(password),
+                        salt,
+                        settings.hashMemoryKilobytes(),
+                        settings.hashIterations());
+        var base64 = Base64.getEncoder().withoutPadding();
+        return format(settings, base64.encodeToString(salt), base64.encodeToString(hash));
+    }
+
+    /// libsodium's own comparison is not used, because it reports a lack of memory as a wrong
+    /// password.
+    @Override
+    protected boolean matchesNonNull(String password, String encoded) {
+        var sodium = library.obtain().orElse(null);
+        var stored = HASH.matcher(encoded);
+        if (sodium == null || !stored.matches()) {
+            return super.matchesNonNull(password, encoded);
+        }
+        var base64 = Base64.getDecoder();
+        var hash =
+                sodium.argon2id(
+                        Utf8.encode(password),
+                        base64.decode(stored.group("salt")),
+                        Integer.parseInt(stored.group("memory")),
+                        Integer.parseInt(stored.group("iterations")));
+        return MessageDigest.isEqual(hash, base64.decode(stored.group("hash")));
+    }
+
+    /// The salt and the hash are in Base64 without padding.
+    static String format(PasswordSettings settings, String salt, String hash) {
+        return "$argon2id$v=19$m=%s,t=%s,p=%s$%s$%s"
+                .formatted(
+                        settings.hashMemoryKilobytes(),
+                        settings.hashIterations(),
+                        LANES,
+                        salt,
+                        hash);
+    }
+}

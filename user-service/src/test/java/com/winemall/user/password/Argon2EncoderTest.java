@@ -1,0 +1,55 @@
+package com.winemall.user.password;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import com.winemall.user.password.PasswordConfiguration.PasswordSettings;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
+import org.springframework.util.unit.DataSize;
+
+class Argon2EncoderTest {
+
+    private static final Libsodium SODIUM = Libsodium.load().orElseThrow();
+    private static final String PASSWORD = "correct horse battery";
+
+    private final PasswordSettings settings =
+            new PasswordSettings(DataSize.ofKilobytes(64), 2, 1, Duration.ZERO);
+    private final Argon2Encoder withLibrary =
+            new Argon2Encoder(settings, () -> Optional.of(SODIUM));
+    private final Argon2Encoder inJava = new Argon2Encoder(settings, Optional::empty);
+
+    @ParameterizedTest
+    @ValueSource(strings = {PASSWORD, "포도주를주세요정말로", "a glass of rosé 🍷"})
+    void libsodium_and_java_accept_the_hashes_of_each_other(String password) {
+        var ofLibrary = withLibrary.encode(password);
+        var ofJava = inJava.encode(password);
+
+        assertThat(inJava.matches(password, ofLibrary)).isTrue();
+        assertThat(withLibrary.matches(password, ofJava)).isTrue();
+        assertThat(withLibrary.matches(password + "!", ofJava)).isFalse();
+        assertThat(ofLibrary)
+                .startsWith("$argon2id$v=19$m=64,t=2,p=1$")
+                .hasSameSizeAs(ofJava)
+                .isNotEqualTo(withLibrary.encode(password));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_stored_hash_is_compared_with_its_own_costs(int lanes) {
+        var stored = new Argon2PasswordEncoder(16, 32, lanes, 101, 3).encode(PASSWORD);
+
+        assertThat(withLibrary.matches(PASSWORD, stored)).isTrue();
+    }
+
+    @Test
+    void a_hash_that_could_not_be_computed_is_not_reported_as_a_wrong_password() {
+        var stored = withLibrary.encode(PASSWORD).replace("t=2", "t=0");
+
+        assertThatIllegalStateException().isThrownBy(() -> withLibrary.matches(PASSWORD, stored));
+    }
+}
