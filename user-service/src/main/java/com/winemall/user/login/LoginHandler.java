@@ -52,11 +52,13 @@ class LoginHandler {
     ///   `WRONG_SECOND_FACTOR`
     TokenPair login(Credentials credentials, String client) {
         var verified = verifier.verify(credentials.email(), credentials.password(), client);
-        boolean hasShownCode = secondFactors.verify(verified.member(), credentials.code());
+        boolean hasShownCode =
+                credentials.code() != null
+                        && secondFactors.verify(verified.member(), credentials.code());
         return transaction.execute(_ -> {
             var member = verifier.lock(verified);
             if (!hasShownCode) {
-                // A second factor may have been set up while this login waited for the lock.
+                // This check needs the lock, because a second factor may just have been set up.
                 secondFactors.verify(member, null);
             }
             return tokens(member, open(member, null));

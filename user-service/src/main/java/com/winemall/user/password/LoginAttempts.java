@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -105,16 +106,17 @@ public class LoginAttempts implements KeepsRows {
     /// @throws RetryLater if the wait began while the password was compared
     @Transactional(propagation = Propagation.MANDATORY)
     public void succeeded(String email, String client) {
-        jdbc.sql(
-                        """
-                        delete from password_guess
-                        where address_hash = :key
-                          and (locked_until is null or locked_until <= :now)
-                        """)
+        var now = clock.instant();
+        jdbc.sql("delete from password_guess where address_hash = :key returning locked_until")
                 .param("key", key(email, client))
-                .param("now", utc(clock.instant()))
-                .update();
-        check(email, client);
+                .query((row, _) -> Optional.ofNullable(row.getObject(1, OffsetDateTime.class)))
+                .optional()
+                .flatMap(until -> until.map(OffsetDateTime::toInstant))
+                .filter(now::isBefore)
+                .ifPresent(until -> {
+                    // The rollback restores the row.
+                    throw locked(Duration.between(now, until));
+                });
     }
 
     /// Ends the client's wait: its user has proved access to the mailbox.
