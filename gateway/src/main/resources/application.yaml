@@ -118,6 +118,7 @@ winemall:
   timeouts:
     ordinary: 5s
     credentials: 10s
+    hashing: 10s
     checkout: 15s
     payment: 15s
     webhook: 15s
@@ -132,6 +133,7 @@ winemall:
   requests-at-once-max:
     ordinary: 32
     credentials: 16
+    hashing: 16
     checkout: 64
     payment: 64
     webhook: 16

@@ -36,13 +36,6 @@ export function logInFirst(then = location.pathname + location.search) {
 export const adultCheck = () =>
   `/adult-check?${new URLSearchParams({ then: location.pathname + location.search })}`;
 
-type Credentials = Api["Credentials"];
-
-export async function logIn(credentials: Credentials, then: string | null) {
-  await call("POST", "/api/session", { body: credentials });
-  await enter(then);
-}
-
 /** Opens the page that the member wanted before the login. */
 export async function enter(then: string | null) {
   const member = await get("/api/users/me");

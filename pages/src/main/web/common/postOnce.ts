@@ -85,5 +85,5 @@ export async function repeatWhileAway<T>(send: () => Promise<T>, attempts = ATTE
 }
 
 /** `crypto.randomUUID` is missing on plain HTTP. */
-const freshKey = () =>
+export const freshKey = () =>
   Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("-");

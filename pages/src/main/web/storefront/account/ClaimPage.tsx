@@ -3,7 +3,6 @@ import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { locale } from "../../common/language";
-import { logIn } from "../../common/member";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call, Refused, type Problem } from "../../common/session";
@@ -13,6 +12,7 @@ import { accountTexts, advertisingTexts as text, loginTexts } from "../../messag
 import { AdvertisingConsent } from "./Advertising";
 import { OneThing } from "./LinkPages";
 import { NewPassword } from "./NewPassword";
+import { TurnNotice, useTurn } from "./useTurn";
 
 const CLAIMS = "/api/auth/account-claims";
 
@@ -47,6 +47,7 @@ export function ClaimPage() {
 function Claim({ token }: { token: string }) {
   const [account, setAccount] = useState<Api["AccountToClaim"]>();
   const { isBusy, problem, run } = useAction();
+  const { inTurn, logIn } = useTurn();
   useEffect(() => {
     void run(async () =>
       setAccount(await call("POST", "/api/auth/account-claims/previews", { body: { token } })),
@@ -57,7 +58,7 @@ function Claim({ token }: { token: string }) {
     const { name = "", password = "", advertising } = fieldsOf(event);
     void run(async () => {
       const body = { token, name, password, locale, advertising: !!advertising };
-      await call("PUT", CLAIMS, { body });
+      await inTurn(() => call("PUT", CLAIMS, { body }));
       await logIn({ email, password }, null);
     });
   };
@@ -87,6 +88,7 @@ function Claim({ token }: { token: string }) {
           <button class="button primary large" aria-disabled={isBusy}>
             {text.claimButton}
           </button>
+          <TurnNotice isBusy={isBusy} />
         </form>
       )}
       <Failure of={problem} />

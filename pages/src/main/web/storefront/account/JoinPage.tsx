@@ -2,20 +2,31 @@ import { messages } from "../../messages";
 import { accountTexts, loginTexts } from "../../messages/later";
 import { locale } from "../../common/language";
 import { Page } from "../../common/Page";
-import { postOnce } from "../../common/postOnce";
+import { freshKey } from "../../common/postOnce";
 import { useQuery } from "../../common/router";
+import { call } from "../../common/session";
+import type { Api } from "../../common/api";
 import { Field, fieldsOf } from "../../common/Field";
-import { logIn } from "../../common/member";
 import { useAction } from "../../common/useAction";
 import { AdvertisingConsent } from "./Advertising";
 import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { NewPassword } from "./NewPassword";
 import { ProviderButtons, useProviders } from "./Providers";
 import { withProofOfWork } from "./proofOfWork";
+import { TurnNotice, useTurn } from "./useTurn";
+
+/** The idempotency keys stay in memory, because `postOnce` would store the password with them. */
+const keys: Record<string, string> = {};
+
+function signUp(body: Api["SignUp"]) {
+  const key = (keys[JSON.stringify(body)] ??= freshKey());
+  return call("POST", "/api/users", { body, headers: { "Idempotency-Key": key } });
+}
 
 export function JoinPage() {
   const [query] = useQuery();
   const { isBusy, problem, run } = useAction();
+  const { inTurn, logIn } = useTurn();
   const providers = useProviders();
   const text = accountTexts.join;
   const join = (event: SubmitEvent) => {
@@ -23,7 +34,7 @@ export function JoinPage() {
     void run(async () => {
       const body = { name, email, password, locale, advertising: !!advertising };
       await signUpOrClaim(email, () =>
-        withProofOfWork((proof) => postOnce("/api/users", { ...body, proof })),
+        withProofOfWork((proof) => inTurn(() => signUp({ ...body, ...(proof && { proof }) }))),
       );
       await logIn({ email, password }, query.get("then"));
     });
@@ -54,6 +65,7 @@ export function JoinPage() {
         <button class="button primary large" aria-disabled={isBusy}>
           {text.title}
         </button>
+        <TurnNotice isBusy={isBusy} />
       </form>
       <div class="stack aside">
         <h2>{text.memberAlready}</h2>

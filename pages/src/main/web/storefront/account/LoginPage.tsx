@@ -3,15 +3,16 @@ import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
-import { logIn } from "../../common/member";
 import { useAction } from "../../common/useAction";
 import { loginTexts } from "../../messages/later";
 import { ProviderButtons, useProviders } from "./Providers";
 import { Code } from "../../common/SecondFactor";
+import { TurnNotice, useTurn } from "./useTurn";
 
 export function LoginPage() {
   const [query] = useQuery();
   const { isBusy, problem, run } = useAction();
+  const { logIn } = useTurn();
   const providers = useProviders();
   const text = loginTexts;
   const isWrong = problem?.code === "BAD_CREDENTIALS";
@@ -54,6 +55,7 @@ export function LoginPage() {
         <button class="button primary large" aria-disabled={isBusy}>
           {text.title}
         </button>
+        <TurnNotice isBusy={isBusy} />
         <a href="/forgot">{text.forgot}</a>
       </form>
       <div class="stack aside">

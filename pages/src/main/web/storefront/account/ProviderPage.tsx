@@ -14,6 +14,7 @@ import { useAction } from "../../common/useAction";
 import { AdvertisingConsent } from "./Advertising";
 import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { THEN } from "./Providers";
+import { TurnNotice, useTurn } from "./useTurn";
 
 type Login = Api["ProviderLogin"];
 
@@ -62,12 +63,14 @@ function FirstTime({ login }: { login: Login }) {
   const isKnown = login.outcome === "ADDRESS_KNOWN";
   const [isLinking, setLinking] = useState(isKnown);
   const { isBusy, problem, run } = useAction();
+  const { inTurn } = useTurn();
   const submit = (event: SubmitEvent) => {
     const { name = "", email = "", password = "", advertising } = fieldsOf(event);
     const body = { name, email, locale, advertising: !!advertising };
+    const link = () => call("POST", "/api/session/link", { body: { email, password } });
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
-      if (isLinking) await call("POST", "/api/session/link", { body: { email, password } });
+      if (isLinking) await inTurn(link);
       else await signUpOrClaim(email, signUp);
       await goOn();
     });
@@ -120,6 +123,7 @@ function FirstTime({ login }: { login: Login }) {
         <button class="button primary large" aria-disabled={isBusy}>
           {isLinking ? text.linkButton : title}
         </button>
+        <TurnNotice isBusy={isBusy} />
         <button class="button" type="button" onClick={() => setLinking(!isLinking)}>
           {isLinking ? loginTexts.join : text.haveAccount}
         </button>

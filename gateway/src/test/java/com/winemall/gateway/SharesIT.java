@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,7 @@ class SharesIT {
         for (var it : held) {
             it.close();
         }
+        FakeBackends.USERS.forgetScripts();
         FakeBackends.PRODUCTS.forgetScripts();
         await().untilAsserted(() ->
                 assertThat(
@@ -240,6 +243,55 @@ class SharesIT {
         }
     }
 
+    @Test
+    void logins_wait_in_their_order_without_holding_up_other_calls_and_leave_with_their_client()
+            throws IOException {
+        var hashed = new CopyOnWriteArrayList<Integer>();
+        var answers = new LinkedBlockingQueue<CompletableFuture<String>>();
+        FakeBackends.USERS.script(
+                "/api/session",
+                body -> {
+                    var answer = new CompletableFuture<String>();
+                    answers.add(answer);
+                    hashed.add(body.asInt());
+                    return Mono.fromFuture(answer);
+                });
+        for (int i = 0; i < 16; i++) {
+            logIn(i);
+        }
+        await().until(() -> hashed.size() == 16);
+        var waiting =
+                meters.get("winemall.requests.waiting")
+                        .tag("upstream", "user-service/HASHING")
+                        .gauge();
+        var clients = new ArrayList<Socket>();
+        for (int i = 16; i < 19; i++) {
+            clients.add(logIn(i));
+            await().until(() -> waiting.value() == clients.size());
+        }
+
+        assertThat(Client.of(port).post("/api/auth/logout").status()).isEqualTo(200);
+        assertThat(Client.of(port).get("/.well-known/jwks.json").status()).isEqualTo(200);
+        clients.getFirst().close();
+        await().until(() -> waiting.value() == 2);
+        answers.remove().complete("done");
+
+        await().until(() -> hashed.size() == 17);
+        assertThat(hashed).endsWith(17);
+    }
+
+    /// Sends a login from an address of its own, with this number as its body.
+    private Socket logIn(int number) throws IOException {
+        var socket =
+                sendFrom(
+                        Client.freshAddress(),
+                        "POST /api/session",
+                        "Sec-Fetch-Site: same-origin",
+                        "Content-Length: 2");
+        socket.getOutputStream().write("%2d".formatted(number).getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+
     private OpenPage page(String from) {
         var page = OpenPage.ofVisitor(port, "/api/live", from);
         held.add(page);
@@ -259,12 +311,17 @@ class SharesIT {
 
     /// Sends the head of a request, and keeps its connection open.
     private void send(String request, String... headers) throws IOException {
+        sendFrom(address, request, headers);
+    }
+
+    private Socket sendFrom(String from, String request, String... headers) throws IOException {
         var socket = new Socket(InetAddress.getLoopbackAddress(), port);
         held.add(socket);
         var head =
                 "%s HTTP/1.1\r\nHost: localhost\r\nX-Forwarded-For: %s\r\n%s\r\n\r\n"
-                        .formatted(request, address, String.join("\r\n", headers));
+                        .formatted(request, from, String.join("\r\n", headers));
         socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+        return socket;
     }
 
     private double used(String budget) {

@@ -158,6 +158,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     }
 
     private static boolean isLogin(ServerWebExchange exchange) {
-        return Upstream.of(exchange).profile() == TimeoutProfile.CREDENTIALS;
+        var profile = Upstream.of(exchange).profile();
+        return profile == TimeoutProfile.CREDENTIALS || profile == TimeoutProfile.HASHING;
     }
 }

@@ -5,6 +5,7 @@ import static com.winemall.gateway.routing.TimeoutProfile.CHECKOUT;
 import static com.winemall.gateway.routing.TimeoutProfile.CREDENTIALS;
 import static com.winemall.gateway.routing.TimeoutProfile.DOCUMENTS;
 import static com.winemall.gateway.routing.TimeoutProfile.EXPORT;
+import static com.winemall.gateway.routing.TimeoutProfile.HASHING;
 import static com.winemall.gateway.routing.TimeoutProfile.LIVE;
 import static com.winemall.gateway.routing.TimeoutProfile.OPERATIONS;
 import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
@@ -34,8 +35,8 @@ class Routes {
 
     private static final String EVENT = "/api/events/*";
 
-    /// The only route that gets the browser's cookies.
-    private static final String SESSION = "/api/session/**";
+    /// Only the routes under this path get the browser's cookies.
+    private static final String SESSION = "/api/session";
 
     private final RoutingSettings settings;
     private final RouteLocatorBuilder.Builder routes;
@@ -86,9 +87,16 @@ class Routes {
         add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/factory/**");
         add(PRODUCT_SERVICE, ORDINARY, "/api/replenishments/**");
         add(COUPON_SERVICE, ORDINARY, "/api/coupon-campaigns/**", "/api/coupons/**");
-        add(USER_SERVICE, CREDENTIALS, Routes::isPost, "/api/users");
+        add(USER_SERVICE, HASHING, Routes::isPost, "/api/users", "/api/auth/login");
+        add(USER_SERVICE, HASHING, Routes::isPost, SESSION, SESSION + "/link");
+        add(
+                USER_SERVICE,
+                HASHING,
+                Routes::isPut,
+                "/api/auth/account-claims",
+                "/api/auth/password-resets");
         add(USER_SERVICE, CREDENTIALS, "/api/auth/**");
-        add(USER_SERVICE, CREDENTIALS, SESSION);
+        add(USER_SERVICE, CREDENTIALS, SESSION + "/**");
         add(USER_SERVICE, ORDINARY, "/api/login-providers", "/api/advertising/unsubscribe");
         add(USER_SERVICE, OPERATIONS, "/api/customer-groups/**");
         add(USER_SERVICE, EXPORT, "/api/users/imports/**");
@@ -123,7 +131,7 @@ class Routes {
                                 .predicate(condition)
                                 .filters(filters -> {
                                     filters.preserveHostHeader();
-                                    if (!paths[0].equals(SESSION)) {
+                                    if (!paths[0].startsWith(SESSION)) {
                                         filters.removeRequestHeader(HttpHeaders.COOKIE);
                                     }
                                     return profile == DOCUMENTS
@@ -141,5 +149,9 @@ class Routes {
 
     private static boolean isPost(ServerWebExchange exchange) {
         return exchange.getRequest().getMethod().equals(HttpMethod.POST);
+    }
+
+    private static boolean isPut(ServerWebExchange exchange) {
+        return exchange.getRequest().getMethod().equals(HttpMethod.PUT);
     }
 }

@@ -4,8 +4,12 @@ package com.winemall.gateway.routing;
 /// breaker per service, so that payments that hang do not make the gateway refuse orders.
 public enum TimeoutProfile {
     ORDINARY,
-    /// Passwords are slow to check on purpose. These calls also have stricter rate limits.
+    /// The calls that begin, renew or end a login without hashing a password. They have stricter
+    /// rate limits.
     CREDENTIALS,
+    /// Like [#CREDENTIALS], for the calls that hash a password. That is slow on purpose, so they
+    /// wait in a queue of their own.
+    HASHING,
     /// The steps before the provider's page. The last winners of a release must not wait for these
     /// behind the requests of those who are already back from that page.
     CHECKOUT,

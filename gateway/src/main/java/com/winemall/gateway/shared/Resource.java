@@ -16,6 +16,7 @@ enum Resource {
     CAMPAIGNS(
             UpstreamService.COUPON_SERVICE, Audience.CATALOGUE, "/api/coupon-campaigns\\?size=100"),
     SHOP(UpstreamService.ORDER_SERVICE, Audience.ALL, "/api/(closure|fulfilment)"),
+    LOGIN_PROVIDERS(UpstreamService.USER_SERVICE, Audience.ALL, "/api/login-providers"),
     STORES(UpstreamService.ORDER_SERVICE, Audience.MEMBERS, "/api/stores");
 
     /// Who may read a resource. The services' own rules are the same.

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,6 +23,8 @@ final class Visit {
     private static final int ATTEMPTS = 4;
     private static final int CHECKOUT_ATTEMPTS = 6;
     private static final int PAYMENT_ATTEMPTS = 10;
+    private static final long LOGIN_PATIENCE = 120_000;
+    private static final int LOGIN_PAUSE_SECONDS_MAX = 5;
     private static final long ANSWER_TIMEOUT = 40_000;
     private static final long OPENS_WITHIN = 10_000;
     private static final long ORDER_PACE = 10_000;
@@ -86,18 +89,35 @@ final class Visit {
     }
 
     private void logIn(Login login, List<String> assets) {
-        tab.get("/login");
+        var document = tab.get("/login").text();
         assets.forEach(tab::get);
-        tab.get("/api/closure");
-        tab.get("/api/login-providers");
+        Stream.of("/api/closure", "/api/login-providers")
+                .filter(path -> !document.contains('"' + path + '"'))
+                .forEach(tab::get);
         var credentials = Map.of("email", login.email(), "password", login.password());
-        tab.call(
-                "POST",
-                "/api/session",
-                JsonMapper.shared().writeValueAsString(credentials),
-                Map.of(),
-                1);
-        tab.get("/api/users/me");
+        inTurn("POST", "/api/session", JsonMapper.shared().writeValueAsString(credentials));
+        inTurn("GET", "/api/users/me", null);
+    }
+
+    /// Repeats a request as `useTurn.tsx` does.
+    private void inTurn(String method, String path, @Nullable String body) {
+        long deadline = now() + LOGIN_PATIENCE;
+        for (int attempt = 1; ; attempt++) {
+            var response = tab.send(method, path, body, Map.of());
+            if (response.status() / 100 == 2) {
+                return;
+            }
+            var what = method + " " + path + " answered " + response.status();
+            if (!response.isTemporary()
+                    || response.text().contains("LOGIN_LOCKED")
+                    || now() >= deadline) {
+                throw new IllegalStateException(what);
+            }
+            results.setback(what);
+            long seconds =
+                    Math.max(Math.min(attempt, LOGIN_PAUSE_SECONDS_MAX), response.retryAfter());
+            waitFor(1000 * seconds + between(0, 1000));
+        }
     }
 
     /// Presses the button, and waits for the answer and, after a win, until the order can be paid.

@@ -1,0 +1,100 @@
+import { render } from "preact";
+import { useEffect } from "preact/hooks";
+import { act } from "preact/test-utils";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { away } from "../../main/web/common/session";
+import { TurnNotice, useTurn } from "../../main/web/storefront/account/useTurn";
+
+const enter = vi.hoisted(() => vi.fn<() => Promise<void>>());
+vi.mock("../../main/web/common/member", () => ({ enter }));
+vi.mock("../../main/web/messages/later", () => ({ loginTexts: { waiting: "Please wait" } }));
+
+const shop = vi.fn<() => Promise<Response>>();
+let turn: ReturnType<typeof useTurn>;
+
+function Form({ isBusy = false }) {
+  const own = useTurn();
+  useEffect(() => void (turn = own));
+  return <TurnNotice isBusy={isBusy} />;
+}
+
+const refusal = (status: number, code: string) => async () =>
+  new Response(JSON.stringify({ status, code }), {
+    status,
+    headers: { "Content-Type": "application/problem+json", "Retry-After": "2" },
+  });
+const busy = refusal(503, "SERVICE_UNAVAILABLE");
+
+/** Returns whether the login has succeeded. */
+async function logIn(more = {}) {
+  const credentials = { email: "ann@example.com", password: "a long secret", ...more };
+  const outcome = turn.logIn(credentials, null).then(
+    () => true,
+    () => false,
+  );
+  await vi.runAllTimersAsync();
+  return outcome;
+}
+
+beforeEach(async () => {
+  vi.useFakeTimers();
+  vi.resetAllMocks();
+  away.set(false);
+  vi.stubGlobal("fetch", shop);
+  await act(() => render(<Form />, document.body));
+});
+
+afterEach(() => act(() => render(null, document.body)));
+
+test("a login is repeated until the shop takes it", async () => {
+  shop.mockImplementationOnce(busy).mockImplementationOnce(refusal(429, "TOO_MANY_REQUESTS"));
+  shop.mockResolvedValue(new Response(null, { status: 204 }));
+
+  expect(await logIn()).toBe(true);
+  expect(shop).toHaveBeenCalledTimes(3);
+  expect(enter).toHaveBeenCalledOnce();
+});
+
+test("the notice appears after two seconds, and goes with the answer", async () => {
+  await act(() => render(<Form isBusy />, document.body));
+  const notice = document.querySelector("[aria-live]")!;
+  expect(notice.textContent).toBe("");
+
+  await act(() => void vi.advanceTimersByTime(2000));
+  expect(notice.textContent).toBe("Please wait");
+
+  await act(() => render(<Form />, document.body));
+  expect(notice.textContent).toBe("");
+});
+
+test.each([
+  ["a wrong password", refusal(401, "BAD_CREDENTIALS"), {}],
+  ["a locked login", refusal(429, "LOGIN_LOCKED"), {}],
+  ["the code of a second factor", busy, { code: "123456" }],
+])("%s is not repeated", async (_, answer, more) => {
+  shop.mockImplementation(answer);
+
+  expect(await logIn(more)).toBe(false);
+  expect(shop).toHaveBeenCalledOnce();
+});
+
+test("a form that the customer has left repeats nothing", async () => {
+  shop.mockImplementation(async () => {
+    await act(() => render(null, document.body));
+    return busy();
+  });
+
+  expect(await logIn()).toBe(false);
+  expect(shop).toHaveBeenCalledOnce();
+});
+
+test("the form gives up after two minutes", async () => {
+  const sentAt: number[] = [];
+  shop.mockImplementation(() => {
+    sentAt.push(Date.now());
+    return busy();
+  });
+
+  expect(await logIn()).toBe(false);
+  expect((sentAt.at(-1)! - sentAt[0]!) / 60_000).toBeCloseTo(2, 0);
+});
