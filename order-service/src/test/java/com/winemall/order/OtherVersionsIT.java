@@ -7,11 +7,13 @@ import com.winemall.contracts.Topics;
 import com.winemall.test.OtherVersions;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Messages of older and newer versions of the other services.
 @OrderServiceTest
+@Tag("slow")
 class OtherVersionsIT {
 
     private final JdbcClient jdbc;

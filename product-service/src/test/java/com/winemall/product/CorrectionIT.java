@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ import tools.jackson.databind.JsonNode;
 
 /// What staff do to the stock by hand.
 @ServiceTest
+@Tag("slow")
 class CorrectionIT {
 
     private static final Duration HOLD = Duration.ofMinutes(6);

@@ -12,6 +12,7 @@ import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,6 +20,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Messages of older and newer versions of the other services.
 @ServiceTest
+@Tag("slow")
 class OtherVersionsIT {
 
     private final FactoryOrders factoryOrders;

@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.client.RestClient;
 
+@Tag("slow")
 class DeadLettersControllerTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

@@ -22,10 +22,12 @@ import com.winemall.order.Shop;
 import com.winemall.test.TestTopic;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @OrderServiceTest
+@Tag("slow")
 class PaymentExtensionIT {
 
     @AutoClose

@@ -20,10 +20,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The payment page, from the shop's request to the confirmed payment.
+@Tag("slow")
 class CheckoutTest {
 
     private static final String SHOP = "http://shop.test/orders/o-1";
