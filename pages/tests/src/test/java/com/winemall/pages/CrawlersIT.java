@@ -146,7 +146,7 @@ class CrawlersIT {
         var page = described("/events/open");
 
         assertThat(page)
-                .contains("<title>베가 시실리아 우니코 2011 선착순 판매 – Test &quot;Cellar&quot;</title>");
+                .contains("<title>베가 시실리아 우니코 2011 한정 판매 – Test &quot;Cellar&quot;</title>");
         assertThat(product(page).at("/offers/availability").asString())
                 .endsWith("/LimitedAvailability");
     }
