@@ -2,12 +2,16 @@ package com.winemall.notification.template;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Language;
+import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
+import com.winemall.notification.template.MailTexts.MailPreview;
 import com.winemall.settings.ShopCurrency;
 import java.io.IOException;
 import java.io.StringReader;
@@ -15,7 +19,9 @@ import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jsoup.Jsoup;
 import org.springframework.core.io.ClassPathResource;
 
 /// The templates of one language, which are the files `mail/<language>/<kind>.html` and the parts
@@ -23,8 +29,22 @@ import org.springframework.core.io.ClassPathResource;
 /// does not start if an English file or sentence is missing.
 final class MailTemplates {
 
+    /// Names of wines and campaigns must not add lines to the subject.
+    private static final Pattern SPACES = Pattern.compile("[\\p{Cntrl} ]+");
+
+    /// This is room for about 200 usual shapes.
+    private static final int CACHED_CHARACTERS_MAX = 1_000_000;
+
     private final Language language;
     private final Map<MailKind, Template> templates = new EnumMap<>(MailKind.class);
+
+    /// Parsing a mail's HTML takes longer than all the rest of its rendering.
+    private final LoadingCache<String, Derived> byShape =
+            Caffeine.newBuilder()
+                    .maximumWeight(CACHED_CHARACTERS_MAX)
+                    .weigher((String shape, Derived _) -> shape.length())
+                    .executor(Runnable::run)
+                    .build(Derived::from);
 
     MailTemplates(Language language, ZoneId zone, ShopCurrency currency) {
         this.language = language;
@@ -33,6 +53,7 @@ final class MailTemplates {
         var compiler =
                 Mustache.compiler()
                         .withFormatter(formatter)
+                        .withEscaper(TemplateOutput.ESCAPER)
                         .withLoader(file -> new StringReader(Styles.inline(read(file))))
                         // A shop that is being set up has not named its seller yet.
                         .nullValue("")
@@ -42,8 +63,16 @@ final class MailTemplates {
         }
     }
 
-    Template of(MailKind kind) {
-        return Objects.requireNonNull(templates.get(kind));
+    /// The template makes the HTML. Its title is the subject, and the plain text is derived from
+    /// it.
+    ///
+    /// @param context has the variables that the content lacks
+    MailPreview render(MailKind kind, MailContent content, Object context) {
+        var output = new TemplateOutput();
+        Objects.requireNonNull(templates.get(kind)).execute(content, context, output);
+        var derived = byShape.get(output.shape());
+        var subject = SPACES.matcher(output.fill(derived.subject())).replaceAll(" ").strip();
+        return new MailPreview(subject, output.fill(derived.text()), output.html());
     }
 
     private String read(String file) throws IOException {
@@ -54,5 +83,14 @@ final class MailTemplates {
 
     private static ClassPathResource resource(Language language, String file) {
         return new ClassPathResource("/mail/" + language.code() + "/" + file, MailTemplates.class);
+    }
+
+    /// The subject and the plain text of a [shape][TemplateOutput], with its placeholders.
+    private record Derived(String subject, String text) {
+
+        static Derived from(String shape) {
+            var document = Jsoup.parse(shape);
+            return new Derived(document.title(), PlainText.of(document));
+        }
     }
 }

@@ -17,7 +17,6 @@ import com.winemall.settings.Merchant;
 import com.winemall.settings.Palette;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.ShopUrl;
-import java.io.StringWriter;
 import java.net.URI;
 import java.text.Normalizer;
 import java.util.Map;
@@ -26,7 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.jsoup.Jsoup;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,9 +39,6 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
     private static final Set<String> SECRETS = Set.of("token", "code");
 
     private static final String MASK = "…";
-
-    /// Names of wines and campaigns must not add lines to the subject.
-    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}+");
 
     private static final Pattern LINK =
             Pattern.compile(
@@ -109,16 +104,9 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         return render(content.kind(), language, content, context(null, null, null, null));
     }
 
-    /// The template makes the HTML. Its title is the subject, and the plain text is derived from
-    /// it.
     private MailPreview render(
             MailKind kind, Language language, MailContent content, Context context) {
-        var output = new StringWriter();
-        templates.get().apply(language).of(kind).execute(content, context, output);
-        var html = output.toString();
-        var document = Jsoup.parse(html);
-        var subject = CONTROL_CHARACTERS.matcher(document.title()).replaceAll(" ").strip();
-        return new MailPreview(subject, PlainText.of(document), html);
+        return templates.get().apply(language).render(kind, content, context);
     }
 
     private @Nullable URI unsubscribeLink(ClaimedMail mail, MailContent content) {

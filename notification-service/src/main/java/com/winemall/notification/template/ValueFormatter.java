@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /// Formats money, times and numbers in one language. `messages/mail-values.properties` has the
@@ -22,12 +23,14 @@ final class ValueFormatter implements Mustache.Formatter {
     private static final Messages TEXTS = Messages.named("mail-values");
 
     private final Language language;
+    private final Locale locale;
     private final ShopCurrency currency;
     private final DateTimeFormatter dateTime;
     private final DateTimeFormatter timeOfDay;
 
     ValueFormatter(Language language, ZoneId zone, ShopCurrency currency) {
         this.language = language;
+        this.locale = language.locale();
         this.currency = currency;
         this.dateTime = TEXTS.datePattern(language, "Instant").withZone(zone);
         this.timeOfDay = TEXTS.datePattern(language, "TimeOfDay").withZone(zone);
@@ -36,12 +39,12 @@ final class ValueFormatter implements Mustache.Formatter {
     @Override
     public CharSequence format(Object value) {
         return switch (value) {
-            case Amount amount -> currency.format(amount.units(), language.locale());
+            case Amount amount -> currency.format(amount.units(), locale);
             case Instant instant -> dateTime.format(instant);
             case TimeOfDay time -> timeOfDay.format(time.at());
             case Quantity quantity -> words(quantity);
             case Duration duration -> words(duration);
-            case Integer number -> String.format(language.locale(), "%,d", number);
+            case Integer number -> String.format(locale, "%,d", number);
             case LocalizedText text -> text.in(language);
             case Enum<?> constant -> sentence(constant);
             default -> value.toString();
