@@ -86,24 +86,26 @@ public class Entries {
             @Nullable String ticket) {
         var kind = PoolKind.of(path).orElse(null);
         if (token == null) {
-            return refuse(GatewayProblem.UNAUTHENTICATED, "Log in first");
+            return refuse(sender, GatewayProblem.UNAUTHENTICATED, "Log in first");
         }
         if (kind == null || !isPlain(key) || !isPlain(ticket)) {
             return refuse(
+                    sender,
                     GatewayProblem.INVALID_REQUEST,
                     "Name the path of an entry or a claim, with a valid key and ticket");
         }
         return add(sender, new Entry(kind, kind.poolIn(path), token, body, key, ticket))
-                .thenApply(outcome -> response(outcome, path));
+                .thenApply(outcome -> response(sender, outcome, path));
     }
 
     private static boolean isPlain(@Nullable String header) {
         return header == null || HEADER_IN_FRAME.matcher(header).matches();
     }
 
-    private CompletableFuture<EntryResponse> refuse(GatewayProblem problem, String detail) {
+    private CompletableFuture<EntryResponse> refuse(
+            Sender sender, GatewayProblem problem, String detail) {
         return CompletableFuture.completedFuture(
-                response(new Outcome.Refused(problem, detail, null), "/"));
+                response(sender, new Outcome.Refused(problem, detail, null), "/"));
     }
 
     /// The entry gets its time at once, but joins the queue only after its token, the rate limits
@@ -168,7 +170,7 @@ public class Entries {
     }
 
     /// @param outcome the final outcome of an entry
-    EntryResponse response(Outcome outcome, String path) {
+    EntryResponse response(Sender sender, Outcome outcome, String path) {
         return switch (outcome) {
             case Outcome.Answered(var response)
                     when response.status() == HttpStatus.SERVICE_UNAVAILABLE.value() ->
@@ -177,12 +179,14 @@ public class Entries {
                             retryAfter(ProblemWriter.RETRY_AFTER),
                             response.body());
             case Outcome.Answered(var response) -> response;
-            case Outcome.Again _ -> response(Outcome.unavailable(), path);
+            case Outcome.Again _ -> response(sender, Outcome.unavailable(), path);
             case Outcome.Refused(var problem, var detail, var retryAfter) ->
                     new EntryResponse(
                             problem.status(),
                             retryAfter == null ? Map.of() : retryAfter(retryAfter),
-                            new String(problems.document(problem, detail, path), UTF_8));
+                            new String(
+                                    problems.refusal(problem, detail, path, sender.address()),
+                                    UTF_8));
         };
     }
 

@@ -100,11 +100,12 @@ class EntryFilter implements WebFilter {
                     GatewayProblem.UNSUPPORTED_MEDIA_TYPE,
                     "Send the body as application/json");
         }
-        return Mono.fromFuture(
-                        entries.add(
-                                new Sender(RateLimiter.Client.addressOf(request), false), entry))
+        var sender = new Sender(RateLimiter.Client.addressOf(request), false);
+        return Mono.fromFuture(entries.add(sender, entry))
                 .flatMap(outcome ->
-                        write(entries.response(outcome, entry.path()), exchange.getResponse()));
+                        write(
+                                entries.response(sender, outcome, entry.path()),
+                                exchange.getResponse()));
     }
 
     private static boolean isJson(HttpHeaders headers) {

@@ -1,5 +1,8 @@
 package com.winemall.gateway.problem;
 
+import com.winemall.gateway.ratelimit.RateLimiter;
+import java.net.InetAddress;
+import java.time.Clock;
 import java.time.Duration;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -16,8 +19,10 @@ public class ProblemWriter {
     public static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
     private final JsonMapper json;
+    private final RefusalLog refusals;
 
-    ProblemWriter(JsonMapper json) {
+    ProblemWriter(JsonMapper json, Clock clock) {
+        this.refusals = new RefusalLog(clock);
         this.json = json;
     }
 
@@ -26,7 +31,13 @@ public class ProblemWriter {
         var headers = response.getHeaders();
         response.setStatusCode(problem.status);
         describe(problem, headers);
-        var document = document(problem, detail, exchange.getRequest().getURI().getRawPath());
+        var request = exchange.getRequest();
+        var document =
+                refusal(
+                        problem,
+                        detail,
+                        request.getURI().getRawPath(),
+                        RateLimiter.Client.addressOf(request));
         headers.setContentLength(document.length);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(document)));
     }
@@ -51,7 +62,13 @@ public class ProblemWriter {
         return write(exchange, GatewayProblem.SERVICE_UNAVAILABLE, "Try again in a few seconds");
     }
 
-    public byte[] document(GatewayProblem problem, String detail, String path) {
+    /// Returns the document for a client, and reports it to the [RefusalLog].
+    public byte[] refusal(GatewayProblem problem, String detail, String path, InetAddress client) {
+        refusals.answered(problem, path, client);
+        return document(problem, detail, path);
+    }
+
+    byte[] document(GatewayProblem problem, String detail, String path) {
         return json.writeValueAsBytes(
                 new Document(
                         "about:blank",

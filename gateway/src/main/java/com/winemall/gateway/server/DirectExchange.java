@@ -152,7 +152,7 @@ public final class DirectExchange {
     /// Responds with a problem document.
     public Mono<Void> refuse(GatewayProblem problem, String detail) {
         ProblemWriter.describe(problem, responseHeaders);
-        return send(problem.status(), problems.document(problem, detail, path()));
+        return send(problem.status(), problems.refusal(problem, detail, path(), address()));
     }
 
     public Mono<Void> tooManyRequests(Duration wait) {
