@@ -3,6 +3,7 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A language, by its BCP 47 tag: `en`, `ko` or `pt-BR`.
@@ -17,7 +18,7 @@ public record Language(@JsonValue String code) {
     public static final Language KOREAN = new Language("ko");
 
     public Language {
-        if (!isCode(code)) {
+        if (!CODE.matcher(code).matches()) {
             throw new IllegalArgumentException("not the code of a language: " + code);
         }
     }
@@ -27,8 +28,20 @@ public record Language(@JsonValue String code) {
         return new Language(code);
     }
 
-    public static boolean isCode(String text) {
-        return CODE.matcher(text).matches();
+    /// Returns empty if the text is not a code. Each title in a message passes through here, so the
+    /// codes that all titles have are not checked again.
+    public static Optional<Language> parse(String text) {
+        return switch (text) {
+            case "en" -> Optional.of(ENGLISH);
+            case "ko" -> Optional.of(KOREAN);
+            default -> Optional.of(text).filter(CODE.asMatchPredicate()).map(Language::new);
+        };
+    }
+
+    /// Whether the HTTP API declares no fields for this language. Its texts are then additional
+    /// properties.
+    public boolean isFurther() {
+        return !equals(ENGLISH) && !equals(KOREAN);
     }
 
     public Locale locale() {

@@ -43,8 +43,8 @@ public final class LocalizedText {
     public static LocalizedText ofCodes(Map<String, ?> byCode) {
         Map<Language, String> texts = new HashMap<>();
         for (var entry : byCode.entrySet()) {
-            if (entry.getValue() instanceof String text && Language.isCode(entry.getKey())) {
-                texts.put(Language.of(entry.getKey()), text);
+            if (entry.getValue() instanceof String text) {
+                Language.parse(entry.getKey()).ifPresent(language -> texts.put(language, text));
             }
         }
         return new LocalizedText(texts);

@@ -36,8 +36,7 @@ public interface Titled {
         if (title != null) {
             title.byLanguage()
                     .forEach((language, text) -> {
-                        if (!language.equals(Language.ENGLISH)
-                                && !language.equals(Language.KOREAN)) {
+                        if (language.isFurther()) {
                             names.put(language.field("name"), text);
                         }
                     });

@@ -33,6 +33,11 @@ public final class Languages {
     private static final List<Language> ALL =
             Stream.concat(Stream.of(ENGLISH), translated()).toList();
 
+    private static final List<Language> FURTHER = ALL.stream().filter(Language::isFurther).toList();
+
+    private static final Map<String, Language> BY_CODE =
+            ALL.stream().collect(Collectors.toMap(Language::code, it -> it));
+
     private static final Map<String, Language> BY_COUNTRY =
             ALL.stream()
                     .flatMap(language ->
@@ -48,14 +53,19 @@ public final class Languages {
         return ALL;
     }
 
+    /// Returns those for which the HTTP API declares no fields.
+    public static List<Language> further() {
+        return FURTHER;
+    }
+
     /// Returns the language of the shop that has exactly this code.
     public static Optional<Language> find(String code) {
-        return ALL.stream().filter(language -> language.code().equals(code)).findFirst();
+        return Optional.ofNullable(BY_CODE.get(code));
     }
 
     /// Returns the language for a tag such as `ko-KR`, or English if the shop has none.
     public static Language closestTo(String tag) {
-        return closest(tag, ALL).orElse(ENGLISH);
+        return find(tag).or(() -> closest(tag, ALL)).orElse(ENGLISH);
     }
 
     /// Returns the language that an `Accept-Language` header prefers, or else English.

@@ -35,11 +35,7 @@ public interface Named {
     /// Returns a value for the code of each language for which the HTTP API declares no field.
     static <T> Map<String, T> inFurtherLanguages(Function<Language, T> value) {
         Map<String, T> values = new TreeMap<>();
-        for (var language : Languages.all()) {
-            if (!language.equals(Language.ENGLISH) && !language.equals(Language.KOREAN)) {
-                values.put(language.code(), value.apply(language));
-            }
-        }
+        Languages.further().forEach(language -> values.put(language.code(), value.apply(language)));
         return values;
     }
 

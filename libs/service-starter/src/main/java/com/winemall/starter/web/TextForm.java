@@ -18,7 +18,7 @@ public interface TextForm {
     /// Leaves out a translation that is blank, so that its readers get the English text.
     default LocalizedText text() {
         var text = LocalizedText.of(en(), ko());
-        for (var language : Languages.all()) {
+        for (var language : Languages.further()) {
             var translation = others().get(language.code());
             if (translation != null && !translation.isBlank()) {
                 text = text.with(language, translation);
