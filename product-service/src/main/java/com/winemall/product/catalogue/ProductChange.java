@@ -3,7 +3,6 @@ package com.winemall.product.catalogue;
 import com.winemall.starter.web.InvalidField;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,7 +14,6 @@ record ProductChange(ObjectNode fields) {
     /// This field can only be `null`, which ends the display of a price cut.
     static final String PRICE_BEFORE = "priceBefore";
 
-    private static final String UNKNOWN = "is unknown or cannot be changed";
     private static final String VINTAGE = "vintage";
     private static final String NON_VINTAGE = "nonVintage";
 
@@ -29,26 +27,10 @@ record ProductChange(ObjectNode fields) {
                 wrong.add(new InvalidField(name, reason));
             }
         });
-        wrong.addAll(unknownInScores());
         if (makesBlend() && fields.hasNonNull(VINTAGE)) {
             wrong.add(new InvalidField(NON_VINTAGE, "must be false for a wine with a vintage"));
         }
         return wrong;
-    }
-
-    /// If a misspelt `outOf` were ignored, the points would be shown on another scale.
-    private List<InvalidField> unknownInScores() {
-        List<InvalidField> unknown = new ArrayList<>();
-        var scores = fields.path("scores");
-        for (int i = 0; i < scores.size(); i++) {
-            for (var name : scores.path(i).propertyNames()) {
-                if (Stream.of(Score.class.getRecordComponents())
-                        .noneMatch(it -> it.getName().equals(name))) {
-                    unknown.add(new InvalidField("scores[" + i + "]." + name, UNKNOWN));
-                }
-            }
-        }
-        return unknown;
     }
 
     private static @Nullable String refusal(String name, JsonNode value) {
@@ -57,7 +39,7 @@ record ProductChange(ObjectNode fields) {
         }
         var field = ProductField.named(name).filter(ProductField::isChangeable);
         if (field.isEmpty()) {
-            return UNKNOWN;
+            return "is unknown or cannot be changed";
         }
         return value.isNull() && !field.get().isRemovable() ? "must not be null" : null;
     }

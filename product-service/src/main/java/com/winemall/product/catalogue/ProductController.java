@@ -58,6 +58,7 @@ class ProductController {
     private final FreshIds ids;
     private final Clock clock;
     private final ProductFields fields;
+    private final ProductFields changedFields;
 
     ProductController(
             ProductRows rows,
@@ -85,6 +86,7 @@ class ProductController {
         this.ids = ids;
         this.clock = clock;
         this.fields = new ProductFields(json, validator);
+        this.changedFields = fields.strict();
     }
 
     @Operation(summary = "Get a wine")
@@ -136,7 +138,7 @@ class ProductController {
         if (before == null) {
             throw ProductProblem.notFound(id);
         }
-        var product = fields.ofRequest(change.applyTo(before));
+        var product = changedFields.ofRequest(change.applyTo(before));
         products.changeAll(Map.of(id, product), clock.instant(), Indexing.NOW);
         refuse(product.wine().bottling().contradictions());
         if (change.endsPriceCut()) {

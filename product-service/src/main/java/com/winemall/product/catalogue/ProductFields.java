@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,21 +28,42 @@ public final class ProductFields {
         this.validator = validator;
     }
 
+    /// Returns a reader that refuses unknown fields of nested objects, as every `PATCH` does. If a
+    /// score's misspelt `outOf` were ignored, its points would be shown on another scale.
+    ProductFields strict() {
+        return new ProductFields(
+                json.rebuild().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build(),
+                validator);
+    }
+
     public static ObjectNode of(NewProduct product) {
         return JsonMapper.shared().valueToTree(product);
     }
 
-    /// Ignores unknown fields. Do not use the product unless [#violations] finds none.
+    /// Ignores unknown fields of the product itself. Do not use the product unless [#violations]
+    /// finds none.
     ///
     /// @throws JacksonException if a field has the wrong type
     public NewProduct read(ObjectNode fields) {
         var translated = json.createObjectNode();
         TRANSLATIONS.forEach(field -> translated.set(field.name(), fields.get(field.name())));
         return new NewProduct(
-                json.treeToValue(fields, Wine.class),
+                part(fields, Wine.class),
                 Translations.ofFields(json.treeToValue(translated, TEXTS)),
-                json.treeToValue(fields, StockPolicy.class),
-                json.treeToValue(fields, NewProduct.Availability.class));
+                part(fields, StockPolicy.class),
+                part(fields, NewProduct.Availability.class));
+    }
+
+    private <T extends Record> T part(ObjectNode fields, Class<T> type) {
+        var own = json.createObjectNode();
+        for (var field : ProductField.ALL) {
+            if (field.declaration().getDeclaringRecord().equals(type)
+                    && !field.isTranslation()
+                    && fields.has(field.name())) {
+                own.set(field.name(), fields.get(field.name()));
+            }
+        }
+        return json.treeToValue(own, type);
     }
 
     /// Checks each field by itself. A translation has the constraints of the text that it

@@ -76,33 +76,34 @@ class ProductSheet {
         this.reader = new ProductFields(this.json, validator);
     }
 
-    /// Writes all products. They are read in batches, so that no database connection waits for a
-    /// slow download.
+    /// Writes all products.
     void write(OutputStream out) throws IOException {
         var file = new CsvWriter(out, String.join(",", COLUMNS));
-        var batch = products.next(null, BATCH);
-        while (!batch.isEmpty()) {
-            for (var product : batch.entrySet()) {
-                var cells = cells(product.getKey(), product.getValue());
-                cells.computeIfPresent(
-                        LWIN, (_, lwin) -> lwin.length() > DIGITS_MAX ? spaced(lwin) : lwin);
-                cells.computeIfPresent(BARCODE, (_, barcode) -> spaced(barcode));
-                file.row(COLUMNS.stream().map(cells::get).toArray());
-            }
-            batch = products.next(batch.lastEntry().getKey(), BATCH);
+        for (var rows = rows().iterator(); rows.hasNext(); ) {
+            var cells = rows.next();
+            cells.computeIfPresent(
+                    LWIN, (_, lwin) -> lwin.length() > DIGITS_MAX ? spaced(lwin) : lwin);
+            cells.computeIfPresent(BARCODE, (_, barcode) -> spaced(barcode));
+            file.row(COLUMNS.stream().map(cells::get).toArray());
         }
         file.flush();
     }
 
-    /// Reads all products in batches, so that the driver does not hold them all a second time.
     KnownWines known() {
         var known = new KnownWines();
-        var batch = products.next(null, BATCH);
-        while (!batch.isEmpty()) {
-            batch.forEach((id, product) -> known.add(cells(id, product)));
-            batch = products.next(batch.lastEntry().getKey(), BATCH);
-        }
+        rows().forEach(known::add);
         return known;
+    }
+
+    /// Reads all products in batches, so that the driver does not hold them all, and no database
+    /// connection waits for a slow download.
+    private Stream<Map<String, String>> rows() {
+        return Stream.iterate(
+                        products.next(null, BATCH),
+                        batch -> !batch.isEmpty(),
+                        batch -> products.next(batch.lastEntry().getKey(), BATCH))
+                .flatMap(batch -> batch.entrySet().stream())
+                .map(product -> cells(product.getKey(), product.getValue()));
     }
 
     private static String spaced(String digits) {

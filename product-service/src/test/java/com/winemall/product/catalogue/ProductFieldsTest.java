@@ -1,9 +1,12 @@
 package com.winemall.product.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Validation;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,8 +47,24 @@ class ProductFieldsTest {
         assertThat(changed("{\"nameKo\":null}").translations().byLanguage()).isEmpty();
     }
 
+    @Test
+    void a_change_refuses_an_unknown_field_of_a_nested_object() {
+        var fields =
+                new ProductChange(
+                                json("{\"scores\":[{\"critic\":\"JR\",\"of\":20,\"points\":17}]}"))
+                        .applyTo(product);
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> FIELDS.strict().ofRequest(fields))
+                .extracting(it -> it.members().get("errors"))
+                .isEqualTo(
+                        List.of(
+                                new InvalidField(
+                                        "scores[0].of", "is unknown or cannot be changed")));
+    }
+
     private NewProduct changed(String change) {
-        return FIELDS.read(new ProductChange(json(change)).applyTo(product));
+        return FIELDS.strict().read(new ProductChange(json(change)).applyTo(product));
     }
 
     private static ObjectNode json(String text) {
