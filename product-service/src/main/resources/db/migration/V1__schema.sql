@@ -187,7 +187,7 @@ create table stock (
     on_hand    integer not null,
     held       integer not null default 0,
     waiting    integer not null default 0, -- orders in the queue
-    line_seq   bigint  not null default 0, -- the last place in the queue that was given out
+    queue_seq  bigint  not null default 0, -- the last place in the queue that was given out
     -- Units that were free when the queue began. They stay for sale; later ones go to the queue.
     open_units integer not null default 0,
     for_sale   boolean not null default true, -- if false, new orders get no units
@@ -212,7 +212,7 @@ create table stock_hold (
     title              jsonb,      -- of the product at that moment, by language
     unit_price         bigint,     -- of the product at that moment
     expires_at         timestamptz,
-    line_seq           bigint,     -- the place in the queue
+    queue_seq          bigint,     -- the place in the queue
     wait_until         timestamptz,
     hold_when_served   bigint,     -- milliseconds the units are held once it is its turn
     announced_position integer,
@@ -234,11 +234,11 @@ create table stock_hold (
         check (state in ('HELD', 'WAITING', 'REFUSED', 'COMMITTED', 'RELEASED', 'EXPIRED',
                          'RETURNED')),
     constraint stock_hold_held_has_an_end check (state <> 'HELD' or expires_at is not null),
-    constraint stock_hold_waiting_has_a_place check (state <> 'WAITING' or line_seq is not null)
+    constraint stock_hold_waiting_has_a_place check (state <> 'WAITING' or queue_seq is not null)
 );
 
 create index stock_hold_held on stock_hold (product_id, expires_at) where state = 'HELD';
-create index stock_hold_line on stock_hold (product_id, line_seq) where state = 'WAITING';
+create index stock_hold_queue on stock_hold (product_id, queue_seq) where state = 'WAITING';
 create index stock_hold_of_sale on stock_hold (sale_id) where sale_id is not null;
 create index stock_hold_to_send on stock_hold (product_id) where state = 'COMMITTED' and not sent;
 
@@ -314,7 +314,7 @@ create table stock_earmark (
     version    integer not null, -- of the sale's plan
     wanted     integer not null, -- 0 once the sale has its allotment
     units      integer not null, -- more than wanted if more were received for the sale
-    behind     bigint  not null, -- queued orders up to this line_seq get missing units first
+    behind     bigint  not null, -- queued orders up to this queue_seq get missing units first
     constraint stock_earmark_is_not_negative check (wanted >= 0 and units >= 0)
 );
 

@@ -128,7 +128,7 @@ final class Allotments {
         var allotment = byEvent.get(saleId);
         var open = open(saleId);
         if (allotment == null || open == null) {
-            throw new IllegalStateException("event " + saleId + " is not open");
+            throw new IllegalStateException("sale " + saleId + " is not open");
         }
         var next = new State.Open(open.units(), open.rest() + by);
         put(allotment.to(next));

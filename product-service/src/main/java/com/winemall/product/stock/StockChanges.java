@@ -37,10 +37,9 @@ class StockChanges {
         return change(productId, Set.of(), change);
     }
 
-    /// @param events the sales whose allotments the change needs
-    <T> Optional<T> change(
-            ProductId productId, Set<SaleId> events, Function<StockBatch, T> change) {
-        var batch = stocks.load(Set.of(productId), Set.of(), events, clock.instant());
+    /// @param sales the sales whose allotments the change needs
+    <T> Optional<T> change(ProductId productId, Set<SaleId> sales, Function<StockBatch, T> change) {
+        var batch = stocks.load(Set.of(productId), Set.of(), sales, clock.instant());
         if (!batch.has(productId)) {
             return Optional.empty();
         }

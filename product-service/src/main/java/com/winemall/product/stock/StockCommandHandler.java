@@ -71,29 +71,29 @@ public class StockCommandHandler {
     private StockBatch load(List<? extends ProductCommand> commands, Instant now) {
         Set<ProductId> products = new HashSet<>();
         Set<OrderId> orders = new HashSet<>();
-        Set<SaleId> events = new HashSet<>();
+        Set<SaleId> sales = new HashSet<>();
         for (var command : commands) {
             switch (command) {
                 case StockCommand ofOrder -> {
                     orders.add(ofOrder.orderId());
                     ofOrder.lines().stream().map(OrderLine::productId).forEach(products::add);
                     if (ofOrder instanceof ReserveStock reserve && reserve.saleId() != null) {
-                        events.add(reserve.saleId());
+                        sales.add(reserve.saleId());
                     }
                 }
                 case EarmarkStock earmark -> {
-                    events.add(earmark.saleId());
+                    sales.add(earmark.saleId());
                     products.add(earmark.productId());
                 }
                 case AllotStock allot -> {
-                    events.add(allot.saleId());
+                    sales.add(allot.saleId());
                     products.add(allot.productId());
                 }
-                case ReduceAllotment reduce -> events.add(reduce.saleId());
+                case ReduceAllotment reduce -> sales.add(reduce.saleId());
                 case ReturnAllotment giveBack -> {
-                    events.add(giveBack.saleId());
+                    sales.add(giveBack.saleId());
                     if (giveBack.heir() != null) {
-                        events.add(giveBack.heir());
+                        sales.add(giveBack.heir());
                     }
                 }
                 case ExtendHold extend -> {
@@ -102,6 +102,6 @@ public class StockCommandHandler {
                 }
             }
         }
-        return stocks.load(products, orders, events, now);
+        return stocks.load(products, orders, sales, now);
     }
 }

@@ -14,7 +14,7 @@ public interface Stocks {
     /// Locks the stock of these products and of the sales' allotments, ordered by product id, ends
     /// its expired holds, and reads the previous holds of the orders. An unknown product has no
     /// stock in the batch.
-    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> events, Instant now);
+    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now);
 
     default StockBatch load(Set<ProductId> products, Instant now) {
         return load(products, Set.of(), Set.of(), now);

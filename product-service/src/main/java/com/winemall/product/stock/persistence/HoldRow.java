@@ -35,7 +35,7 @@ record HoldRow(
     static final String COLUMNS =
             """
             order_id, product_id, customer_id, sale_id, command_id, quantity, state, title,
-            unit_price, expires_at, line_seq, announced_position, wait_until, hold_when_served,
+            unit_price, expires_at, queue_seq, announced_position, wait_until, hold_when_served,
             reason, available, given_back, written_off
             """;
 
@@ -72,18 +72,18 @@ record HoldRow(
 
     static Hold read(ResultSet row, int number) throws SQLException {
         var customer = row.getObject("customer_id", UUID.class);
-        var event = row.getObject("sale_id", UUID.class);
+        var sale = row.getObject("sale_id", UUID.class);
         var title = row.getString("title");
         return new Hold(
                 new OrderId(row.getObject("order_id", UUID.class)),
                 new ProductId(row.getObject("product_id", UUID.class)),
                 new CommandId(row.getString("command_id")),
                 customer == null ? null : new CustomerId(customer),
-                event == null ? null : new SaleId(event),
+                sale == null ? null : new SaleId(sale),
                 row.getInt("quantity"),
                 title == null ? null : Titles.ofJson(title),
                 row.getLong("unit_price"),
-                row.getObject("line_seq") != null,
+                row.getObject("queue_seq") != null,
                 state(row));
     }
 
@@ -110,7 +110,7 @@ record HoldRow(
                             CancelReason.valueOf(row.getString("reason")), row.getInt("available"));
             case "WAITING" ->
                     new State.Waiting(
-                            row.getLong("line_seq"),
+                            row.getLong("queue_seq"),
                             row.getInt("announced_position"),
                             instant(row, "wait_until"),
                             Duration.ofMillis(row.getLong("hold_when_served")));

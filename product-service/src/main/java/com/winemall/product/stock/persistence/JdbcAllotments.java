@@ -35,15 +35,15 @@ class JdbcAllotments {
     }
 
     /// The caller must have locked the stock.
-    List<Allotment> of(Set<SaleId> events) {
-        if (events.isEmpty()) {
+    List<Allotment> of(Set<SaleId> sales) {
+        if (sales.isEmpty()) {
             return List.of();
         }
         return jdbc.sql(
                         "select "
                                 + COLUMNS
-                                + " from stock_allotment where sale_id = any(:events::uuid[])")
-                .param("events", texts(events, SaleId::value))
+                                + " from stock_allotment where sale_id = any(:sales::uuid[])")
+                .param("sales", texts(sales, SaleId::value))
                 .query(JdbcAllotments::allotment)
                 .list();
     }
@@ -60,7 +60,7 @@ class JdbcAllotments {
                             available, given_back, written_off, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
-                            :events::uuid[], :commands::text[], :states::text[],
+                            :sales::uuid[], :commands::text[], :states::text[],
                             :products::uuid[], :quantities::integer[], :prices::bigint[],
                             :rests::integer[], :availables::integer[],
                             :givenBacks::integer[], :writtenOffs::integer[])
@@ -73,7 +73,7 @@ class JdbcAllotments {
                             updated_at = excluded.updated_at
                         """)
                 .param("now", utc(now))
-                .param("events", texts(rows, row -> row.allotment().saleId()))
+                .param("sales", texts(rows, row -> row.allotment().saleId()))
                 .param("commands", texts(rows, row -> row.allotment().commandId()))
                 .param("states", texts(rows, AllotmentRow::state))
                 .param("products", texts(rows, AllotmentRow::productId))

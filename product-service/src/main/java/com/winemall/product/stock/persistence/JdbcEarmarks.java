@@ -47,7 +47,7 @@ class JdbcEarmarks {
                         """
                         insert into stock_earmark (
                             sale_id, product_id, command_id, version, wanted, units, behind)
-                        values (:event, :product, :command, :version, :wanted, :units, :behind)
+                        values (:sale, :product, :command, :version, :wanted, :units, :behind)
                         on conflict (sale_id) do update
                         set product_id = excluded.product_id,
                             command_id = excluded.command_id,
@@ -56,7 +56,7 @@ class JdbcEarmarks {
                             units = excluded.units,
                             behind = excluded.behind
                         """)
-                .param("event", earmark.saleId().value())
+                .param("sale", earmark.saleId().value())
                 .param("product", earmark.productId().value())
                 .param("command", earmark.commandId().value())
                 .param("version", earmark.version())
@@ -66,9 +66,9 @@ class JdbcEarmarks {
                 .update();
     }
 
-    void delete(SaleId event) {
-        jdbc.sql("delete from stock_earmark where sale_id = :event")
-                .param("event", event.value())
+    void delete(SaleId sale) {
+        jdbc.sql("delete from stock_earmark where sale_id = :sale")
+                .param("sale", sale.value())
                 .update();
     }
 }

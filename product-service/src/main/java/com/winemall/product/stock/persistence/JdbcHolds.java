@@ -60,9 +60,9 @@ class JdbcHolds {
                             select %1$s
                             from stock_hold
                             where product_id = line.product and state = 'WAITING'
-                            order by line_seq
+                            order by queue_seq
                             limit :headMax) as head
-                        order by product_id, line_seq
+                        order by product_id, queue_seq
                         """
                                 .formatted(HoldRow.COLUMNS))
                 .param("products", texts(stocks, Stock::productId))
@@ -92,11 +92,11 @@ class JdbcHolds {
                         """
                         insert into stock_hold (
                             order_id, product_id, customer_id, sale_id, command_id, quantity,
-                            state, title, unit_price, expires_at, line_seq, announced_position,
+                            state, title, unit_price, expires_at, queue_seq, announced_position,
                             wait_until, hold_when_served, reason, available, given_back, written_off, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
-                            :orders::uuid[], :products::uuid[], :customers::uuid[], :events::uuid[],
+                            :orders::uuid[], :products::uuid[], :customers::uuid[], :sales::uuid[],
                             :commands::text[], :quantities::integer[], :states::text[],
                             :titles::jsonb[], :prices::bigint[], :expiries::timestamptz[],
                             :places::bigint[], :positions::integer[], :waits::timestamptz[],
@@ -118,7 +118,7 @@ class JdbcHolds {
                 .param("orders", texts(rows, row -> row.hold().orderId()))
                 .param("products", texts(rows, row -> row.hold().productId()))
                 .param("customers", texts(rows, row -> row.hold().customerId()))
-                .param("events", texts(rows, row -> row.hold().saleId()))
+                .param("sales", texts(rows, row -> row.hold().saleId()))
                 .param("commands", texts(rows, row -> row.hold().commandId()))
                 .param("quantities", ints(rows, row -> row.hold().quantity()))
                 .param("states", texts(rows, HoldRow::state))

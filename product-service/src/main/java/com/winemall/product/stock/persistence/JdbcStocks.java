@@ -46,8 +46,8 @@ class JdbcStocks implements Stocks {
 
     @Override
     public StockBatch load(
-            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> events, Instant now) {
-        List<Stock> stocks = lockStocks(products, events);
+            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now) {
+        List<Stock> stocks = lockStocks(products, sales);
         List<Hold> expired = holds.endOverdue(stocks, now);
         var withQueue = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
         if (!withQueue.isEmpty()) {
@@ -56,7 +56,7 @@ class JdbcStocks implements Stocks {
                     stock -> stock.loadQueue(heads.getOrDefault(stock.productId(), List.of())));
         }
         List<Hold> ofOrders = holds.of(orders);
-        Set<SaleId> concerned = new HashSet<>(events);
+        Set<SaleId> concerned = new HashSet<>(sales);
         Stream.concat(ofOrders.stream(), expired.stream())
                 .flatMap(hold -> Stream.ofNullable(hold.saleId()))
                 .forEach(concerned::add);
@@ -64,12 +64,12 @@ class JdbcStocks implements Stocks {
                 now, stocks, allotments.of(concerned), earmarks.of(stocks), ofOrders, expired);
     }
 
-    private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> events) {
+    private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> sales) {
         return jdbc.sql(
                         """
                         select s.product_id, p.title, p.pack_size, p.price,
                                s.on_hand, s.held, s.waiting,
-                               s.open_units, s.for_sale, s.line_seq, s.version, p.reorder_quantity,
+                               s.open_units, s.for_sale, s.queue_seq, s.version, p.reorder_quantity,
                                coalesce(p.reorder_point, -1) as reorder_point
                         from stock s
                         join product p on p.id = s.product_id
@@ -78,16 +78,16 @@ class JdbcStocks implements Stocks {
                             union
                             select product_id
                             from stock_allotment
-                            where sale_id = any(:events::uuid[])
+                            where sale_id = any(:sales::uuid[])
                                   union
                                   select product_id
                                   from stock_earmark
-                                  where sale_id = any(:events::uuid[])))
+                                  where sale_id = any(:sales::uuid[])))
                         order by s.product_id
                         for update of s
                         """)
                 .param("products", texts(products, ProductId::value))
-                .param("events", texts(events, SaleId::value))
+                .param("sales", texts(sales, SaleId::value))
                 .query(JdbcStocks::stock)
                 .list();
     }
@@ -114,13 +114,13 @@ class JdbcStocks implements Stocks {
                             waiting = changed.waiting,
                             open_units = changed.open_units,
                             for_sale = changed.for_sale,
-                            line_seq = changed.line_seq,
+                            queue_seq = changed.queue_seq,
                             version = changed.version
                         from unnest(:products::uuid[], :onHands::integer[], :helds::integer[],
                                     :waitings::integer[], :openUnits::integer[],
                                     :forSales::boolean[],
                                     :places::bigint[], :versions::bigint[])
-                             as changed (product_id, on_hand, held, waiting, open_units, for_sale, line_seq,
+                             as changed (product_id, on_hand, held, waiting, open_units, for_sale, queue_seq,
                                          version)
                         where stock.product_id = changed.product_id
                         """)
@@ -188,7 +188,7 @@ class JdbcStocks implements Stocks {
                                                            from stock_hold h
                                                            where h.product_id = s.product_id
                                                              and h.state = 'WAITING'
-                                                           order by h.line_seq
+                                                           order by h.queue_seq
                                                            limit 1)
                                     or exists (select 1
                                                from stock_hold h
@@ -235,7 +235,7 @@ class JdbcStocks implements Stocks {
                         from (select order_id as moved_order, product_id as moved_product, position
                               from (select order_id, product_id, announced_position,
                                            row_number() over (partition by product_id
-                                                              order by line_seq) as position
+                                                              order by queue_seq) as position
                                     from stock_hold
                                     where state = 'WAITING') line
                               where position <> announced_position
@@ -276,7 +276,7 @@ class JdbcStocks implements Stocks {
                         row.getInt("waiting"),
                         row.getInt("open_units"),
                         row.getBoolean("for_sale"),
-                        row.getLong("line_seq"),
+                        row.getLong("queue_seq"),
                         row.getLong("version"),
                         reorderQuantity == null
                                 ? null

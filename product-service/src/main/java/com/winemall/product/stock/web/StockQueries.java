@@ -26,17 +26,17 @@ class StockQueries {
     Optional<StockView> stock(ProductId id, Instant now) {
         return jdbc.sql(
                         """
-                        select s.product_id, s.on_hand, holds.live + events.allotted as held,
-                               events.allotted,
+                        select s.product_id, s.on_hand, holds.live + sales.allotted as held,
+                               sales.allotted,
                                case
                                    when not s.for_sale then 0
                                    -- Units of expired holds are the queue's.
                                    when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
-                                   else s.on_hand - holds.live - events.allotted
+                                   else s.on_hand - holds.live - sales.allotted
                                end as available,
                                s.waiting, ledger.total as movements_total,
                                abs(s.on_hand - ledger.total)
-                                   + abs(s.held - holds.live - holds.overdue - events.rest) as drift
+                                   + abs(s.held - holds.live - holds.overdue - sales.rest) as drift
                         from stock s
                         cross join lateral (
                             select coalesce(sum(h.quantity) filter (where h.expires_at > :now), 0)
@@ -51,7 +51,7 @@ class StockQueries {
                               on a.sale_id = h.sale_id and a.state = 'OPEN'
                             where h.product_id = s.product_id and h.state = 'HELD') holds
                         cross join lateral (
-                            -- The units of an event's expired hold are the event's again.
+                            -- The units of a sale's expired hold are the sale's again.
                             select coalesce(sum(rest), 0) as rest,
                                    coalesce(sum(rest), 0) + holds.overdue_of_events as allotted
                             from (select rest
@@ -60,7 +60,7 @@ class StockQueries {
                                   union all
                                   select units
                                   from stock_earmark
-                                  where product_id = s.product_id) kept) events
+                                  where product_id = s.product_id) kept) sales
                         cross join lateral (
                             select coalesce(sum(quantity), 0) as total
                             from stock_movement
