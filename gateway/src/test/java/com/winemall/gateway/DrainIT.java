@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.SmartLifecycle;
@@ -28,11 +29,12 @@ class DrainIT {
         drain.start();
     }
 
-    @Test
-    void a_stopping_gateway_answers_and_then_closes_the_connection() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/products", "/basket"})
+    void a_stopping_gateway_answers_and_then_closes_the_connection(String path) throws IOException {
         var request =
-                "GET /api/products HTTP/1.1\r\nHost: shop\r\nX-Forwarded-For: %s\r\n\r\n"
-                        .formatted(Client.freshAddress());
+                "GET %s HTTP/1.1\r\nHost: shop\r\nX-Forwarded-For: %s\r\n\r\n"
+                        .formatted(path, Client.freshAddress());
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(30_000);
             drain.stop();

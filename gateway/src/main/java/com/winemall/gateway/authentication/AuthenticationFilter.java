@@ -73,26 +73,11 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                             ? new CrossSiteRequest()
                             : new Anonymous());
         }
-        var token = BearerToken.of(request.getHeaders());
-        if (token != null) {
-            return identities.verify(token);
-        }
-        var cookie = AccessCookie.of(request);
-        return cookie == null ? Mono.just(new Anonymous()) : verifyCookie(exchange, cookie);
-    }
-
-    /// Browsers also send the cookie when it has expired or was revoked, and public pages must not
-    /// fail then.
-    private Mono<Identity> verifyCookie(ServerWebExchange exchange, String cookie) {
-        var request = exchange.getRequest();
-        var verified =
-                AccessCookie.isSameOrigin(request)
-                        ? identities.verify(cookie)
-                        : Mono.<Identity>just(new CrossSiteRequest());
-        return verified.map(identity ->
-                identity instanceof Customer || !PublicPaths.include(request)
-                        ? identity
-                        : new Anonymous());
+        return identities.identify(
+                BearerToken.of(request.getHeaders()),
+                AccessCookie.of(request),
+                () -> AccessCookie.isSameOrigin(request),
+                () -> PublicPaths.include(request));
     }
 
     /// Rate limits also apply to rejected callers, because they may be guessing tokens. Requests

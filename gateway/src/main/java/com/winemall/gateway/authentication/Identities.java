@@ -2,7 +2,8 @@ package com.winemall.gateway.authentication;
 
 import com.winemall.tokens.TokenDecoder;
 import java.util.Optional;
-import org.springframework.http.server.reactive.ServerHttpRequest;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtException;
@@ -22,9 +23,31 @@ public class Identities {
         this.revocations = revocations;
     }
 
+    /// Identifies the caller by the token in a header, or else by the cookie. Browsers also send
+    /// the cookie when it has expired or was revoked, and a public request must not fail then.
+    public Mono<Identity> identify(
+            @Nullable String bearer,
+            @Nullable String cookie,
+            BooleanSupplier isSameOrigin,
+            BooleanSupplier isPublic) {
+        if (bearer != null) {
+            return verify(bearer);
+        }
+        if (cookie == null) {
+            return Mono.just(new Identity.Anonymous());
+        }
+        var verified =
+                isSameOrigin.getAsBoolean()
+                        ? verify(cookie)
+                        : Mono.<Identity>just(new Identity.CrossSiteRequest());
+        return verified.map(identity ->
+                identity instanceof Identity.Customer || !isPublic.getAsBoolean()
+                        ? identity
+                        : new Identity.Anonymous());
+    }
+
     /// The member who is logged in by the cookie of a request for a document, if there is one.
-    public Mono<Optional<Jwt>> memberOf(ServerHttpRequest request) {
-        var cookie = AccessCookie.of(request);
+    public Mono<Optional<Jwt>> memberOf(@Nullable String cookie) {
         return cookie == null
                 ? Mono.just(Optional.empty())
                 : verify(cookie)

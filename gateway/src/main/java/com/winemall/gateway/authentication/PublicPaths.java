@@ -27,7 +27,6 @@ public final class PublicPaths {
                     "/api/coupon-campaigns/*/statistics",
                     "/api/fulfilment",
                     "/api/closure",
-                    "/api/live",
                     "/api/login-providers",
                     "/.well-known/**",
                     "/docs/**");

@@ -86,6 +86,8 @@ class Watches {
                         .filter(it -> shared.has(it, page.token()))
                         .toList();
         var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
+        // Only a page's first request skips the pace, so a client cannot ask for states at will.
+        boolean isAtOnce = page.watched() == null && load.admits(Priority.WATCHING);
         page.watch(paths);
         for (var path : before) {
             if (!paths.contains(path)) {
@@ -94,13 +96,14 @@ class Watches {
         }
         for (var path : paths) {
             watches.compute(
-                    path, (_, watch) -> watch == null ? begin(path, page) : watch.with(page));
+                    path,
+                    (_, watch) -> watch == null ? begin(path, page) : watch.with(page, isAtOnce));
         }
     }
 
     private @Nullable Watch begin(String path, Page page) {
         var lease = budget.tryTake(page.client());
-        return lease == null ? null : new Watch(path, page, lease).with(page);
+        return lease == null ? null : new Watch(path, page, lease).with(page, false);
     }
 
     private void tick() {
@@ -163,10 +166,19 @@ class Watches {
             this.path = path;
         }
 
-        /// The next tick sends the page the present state, even if it has had it before.
-        Watch with(Page page) {
-            pages.put(page, NOTHING);
-            hasNews.set(true);
+        /// The page is sent the present state, even if it has had it before.
+        ///
+        /// @param isAtOnce false to leave that to the next tick, which has to look at all pages
+        Watch with(Page page, boolean isAtOnce) {
+            var sent = isAtOnce ? latest : null;
+            if (sent != null) {
+                page.send(sent.frame());
+            }
+            pages.put(page, sent == null ? NOTHING : sent.content());
+            // A round with a newer state may have begun without this page.
+            if (sent == null || !sent.equals(latest)) {
+                hasNews.set(true);
+            }
             return this;
         }
 
@@ -215,7 +227,7 @@ class Watches {
             if (state == null) {
                 return;
             }
-            push(state);
+            push();
             // An empty content means 404. The path is no longer read once all its pages have been
             // told so.
             if (state.content().isEmpty() && !round.hasNext()) {
@@ -223,13 +235,15 @@ class Watches {
             }
         }
 
-        private synchronized void push(State state) {
+        private synchronized void push() {
             if (!round.hasNext() && hasNews.getAndSet(false)) {
                 round = pages.keySet().iterator();
             }
             for (int sent = 0; sent < FRAMES_PER_TICK && round.hasNext(); ) {
                 var page = round.next();
                 var before = pages.get(page);
+                // The state is read last, so it is never older than what the page has.
+                var state = Objects.requireNonNull(latest);
                 if (before != null
                         && !before.equals(state.content())
                         && pages.replace(page, before, state.content())) {

@@ -1,4 +1,4 @@
-/// The WebSockets of open pages, which end at the gateway (ADR 52). Start reading at [LiveFilter].
+/// The WebSockets of open pages, which end at the gateway (ADR 52). Start reading at [LiveRoute].
 @ApplicationModule(
         allowedDependencies = {
             "authentication",
@@ -7,6 +7,7 @@
             "problem",
             "ratelimit",
             "routing",
+            "server",
             "shared"
         })
 @NullMarked

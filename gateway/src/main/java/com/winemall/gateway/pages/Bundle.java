@@ -43,7 +43,7 @@ final class Bundle {
 
     private static final int COMPRESSED_MAX = 100;
 
-    /// A crowd asks for the same document, which is compressed once.
+    /// A document that is written again with the same text is not compressed again.
     private final Cache<Variant, Content> compressed =
             Caffeine.newBuilder().maximumSize(COMPRESSED_MAX).executor(Runnable::run).build();
 
@@ -90,12 +90,9 @@ final class Bundle {
     }
 
     /// @param head the title and what else describes the page; see [Head]
-    /// @param acceptLanguage says which texts the page will probably ask for
-    Content document(
-            String entryPoint, ShopView shop, String head, @Nullable String acceptLanguage) {
+    /// @param first the browser's first language, whose texts the page will probably ask for
+    Content document(String entryPoint, ShopView shop, String head, @Nullable String first) {
         var translated = Objects.requireNonNull(documents.get(entryPoint));
-        // The page looks only at the browser's first language.
-        var first = acceptLanguage == null ? null : acceptLanguage.split(",", 2)[0];
         var document =
                 Objects.requireNonNull(
                         translated.get(Languages.accepted(first, translated.keySet())));

@@ -5,10 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
-import org.springframework.web.reactive.function.server.ServerRequest;
-import org.springframework.web.reactive.function.server.ServerResponse;
-import reactor.core.publisher.Mono;
 
 /// A response body that is compressed once.
 final class Content {
@@ -39,12 +35,5 @@ final class Content {
     /// Returns the shared array, which the caller must not change.
     byte[] bytes(boolean isGzipped) {
         return isGzipped ? gzipped : plain;
-    }
-
-    Mono<ServerResponse> answer(ServerRequest request, ServerResponse.BodyBuilder response) {
-        response.header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
-        return takesGzip(request.headers().firstHeader(HttpHeaders.ACCEPT_ENCODING))
-                ? response.header(HttpHeaders.CONTENT_ENCODING, "gzip").bodyValue(gzipped)
-                : response.bodyValue(plain);
     }
 }

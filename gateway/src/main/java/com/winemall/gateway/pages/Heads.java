@@ -66,6 +66,11 @@ class Heads {
         return Head.unlisted(look());
     }
 
+    /// Returns the tags for the head of a page whose service does not answer.
+    String plain() {
+        return Head.plain(look());
+    }
+
     /// Returns false if only adults may see the wines, or if the shop has not opened yet.
     boolean isOpenToAll() {
         var shop = settings.get();
@@ -78,41 +83,38 @@ class Heads {
     }
 
     /// Returns the tags for the page's head, or empty if the page is about a wine or a release that
-    /// does not exist.
-    ///
-    /// @param page a path of `paths.json`
-    Mono<String> html(String page, ServerRequest request) {
+    /// does not exist. The result fails if a service gives no usable answer.
+    Mono<String> html(PageAddress address) {
+        var page = address.page();
         var key = KEYS.get(page);
         if (key == null || (page.contains("{") && !isOpenToAll())) {
             return Mono.just(unlisted());
         }
-        var url = absolute(request, request.path());
         Mono<Head> head =
                 switch (page) {
                     case WINE ->
                             catalogue
-                                    .wine(request.pathVariable("id"))
+                                    .wine(address.id())
                                     .flatMap(wine ->
                                             bestOffer(wine)
-                                                    .map(offer -> head(key, url, wine, offer, "")));
+                                                    .map(offer ->
+                                                            head(key, address, wine, offer, "")));
                     case RELEASE ->
                             catalogue
-                                    .release(request.pathVariable("id"))
+                                    .release(address.id())
                                     .flatMap(release ->
                                             catalogue
                                                     .wine(release.path("productId").asString())
                                                     .map(wine ->
                                                             head(
                                                                     key,
-                                                                    url,
+                                                                    address,
                                                                     wine,
                                                                     offer(wine, release),
                                                                     dateAndPrice(wine, release))));
-                    default -> Mono.just(head(page, key, url));
+                    default -> Mono.just(head(page, key, address));
                 };
-        // Catalogue has logged the cause of an error. The document is served anyway, and its script
-        // then asks the service itself.
-        return head.map(Head::html).onErrorResume(_ -> Mono.just(Head.plain(look())));
+        return head.map(Head::html);
     }
 
     static URI absolute(ServerRequest request, String path) {
@@ -125,7 +127,7 @@ class Heads {
 
     /// A link to a page that is not about a wine shows the merchant's picture, or else the logo.
     /// The merchant's lines describe the first page.
-    private Head head(String page, String key, URI url) {
+    private Head head(String page, String key, PageAddress address) {
         var look = look();
         var intro = look.intro();
         var description =
@@ -140,30 +142,31 @@ class Heads {
                 TEXTS.get(language(), key + ".title"),
                 description,
                 look,
-                url.toString(),
-                url.resolve(picture).toString(),
+                address.url(),
+                address.resolve(picture),
                 null);
     }
 
     /// @param lead the beginning of the description
-    private Head head(String key, URI url, JsonNode wine, ObjectNode offer, String lead) {
+    private Head head(
+            String key, PageAddress address, JsonNode wine, ObjectNode offer, String lead) {
         var name = inLanguage(wine, "title");
         var description = inLanguage(wine, "description");
         if (description.isBlank()) {
             description = TEXTS.get(language(), key + ".description", name);
         }
-        var picture = url.resolve(picture(wine)).toString();
+        var picture = address.resolve(picture(wine));
         var product = JsonMapper.shared().createObjectNode();
         product.put("@context", SCHEMA).put("@type", "Product");
         product.put("name", name).put("description", description).put("image", picture);
         product.put("sku", wine.path("id").asString());
         product.putObject("brand").put("@type", "Brand").put("name", inLanguage(wine, "producer"));
-        product.set("offers", offer.put("url", url.toString()));
+        product.set("offers", offer.put("url", address.url()));
         return new Head(
                 TEXTS.get(language(), key + ".title", name),
                 shortened(lead + description),
                 look(),
-                url.toString(),
+                address.url(),
                 picture,
                 product);
     }

@@ -1,82 +1,91 @@
 package com.winemall.gateway.pages;
 
-import com.winemall.gateway.authentication.Identities;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.shared.SharedAnswers;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.stereotype.Component;
-import org.springframework.web.reactive.function.server.ServerRequest;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Embeds the API answers that a page needs in its document, for the pages that crowds open: a
-/// release and the coupons. The page can then be shown without a further request. An answer is left
-/// out if the visitor may not read it or if it does not come in time; the page requests whatever is
-/// missing.
+/// Embeds the API answers that a page needs in its document, for the pages that crowds open. The
+/// page can then be shown without a further request. An answer is left out if the visitor may not
+/// read it or if it does not come in time; the page requests whatever is missing.
 @Component
 class Preloads {
 
-    private static final String COUPONS = "/coupons";
+    private static final String RELEASES = "/api/events/";
+    private static final String CLOSURE = "/api/closure";
+    private static final String STORES = "/api/stores";
+
+    /// The paths of shared answers, by the paths of the pages. A release also brings its wine. It
+    /// has the stores because a winner chooses one right after the click, when the shop is busiest.
+    private static final Map<String, List<String>> PATHS =
+            Map.ofEntries(
+                    page(Heads.RELEASE, RELEASES + "{id}", CLOSURE, "/api/fulfilment", STORES),
+                    page("/coupons", CLOSURE, "/api/coupon-campaigns?size=100"),
+                    page("/login", CLOSURE, "/api/login-providers"),
+                    page("/join", CLOSURE, "/api/login-providers"),
+                    page("/orders/{id}", CLOSURE, STORES));
 
     private final SharedAnswers shared;
-    private final Identities identities;
     private final Clock clock;
 
-    Preloads(SharedAnswers shared, Identities identities, Clock clock) {
+    Preloads(SharedAnswers shared, Clock clock) {
         this.shared = shared;
-        this.identities = identities;
         this.clock = clock;
     }
 
-    /// Returns a script element for the document's head, or an empty string if the page has no
-    /// preloads.
-    ///
-    /// @param page a path of `paths.json`
-    Mono<String> html(String page, ServerRequest request) {
-        if (!page.equals(Heads.RELEASE) && !page.equals(COUPONS)) {
-            return Mono.just("");
+    private static Map.Entry<String, List<String>> page(String page, String... answers) {
+        return Map.entry(page, List.of(answers));
+    }
+
+    static boolean existFor(String page) {
+        return PATHS.containsKey(page);
+    }
+
+    /// Returns a script element for the document's head, or no tags if the page has no preloads.
+    Mono<Tags> html(PageAddress address, @Nullable Jwt member) {
+        var paths = PATHS.get(address.page());
+        if (paths == null) {
+            return Mono.just(new Tags("", true));
         }
-        return identities
-                .memberOf(request.exchange().getRequest())
-                .flatMapMany(member ->
-                        page.equals(COUPONS)
-                                ? read(
-                                        member.orElse(null),
-                                        "/api/closure",
-                                        "/api/coupon-campaigns?size=100")
-                                : ofRelease(request.pathVariable("id"), member.orElse(null)))
+        Set<String> missing = ConcurrentHashMap.newKeySet();
+        return Flux.fromIterable(paths)
+                .flatMap(path -> read(path.replace("{id}", address.id()), member, missing))
+                .flatMap(answer ->
+                        answer.path().startsWith(RELEASES)
+                                ? read(wineOf(answer), member, missing).startWith(answer)
+                                : Flux.just(answer))
                 .take(Catalogue.TIMEOUT)
+                .doOnNext(answer -> missing.remove(answer.path()))
                 .collectSortedList(Comparator.comparing(Answer::path))
-                .map(this::element);
+                .map(answers -> new Tags(element(answers), missing.isEmpty()));
     }
 
-    private Flux<Answer> ofRelease(String id, @Nullable Jwt member) {
-        var releaseAndWine =
-                read(member, "/api/events/" + id)
-                        .flatMap(release -> {
-                            var wine =
-                                    JsonMapper.shared().readTree(release.body()).path("productId");
-                            return read(member, "/api/products/" + wine.asString(""))
-                                    .startWith(release);
-                        });
-        // A winner chooses a store right after the click, when the shop is busiest.
-        return releaseAndWine.mergeWith(
-                read(member, "/api/closure", "/api/fulfilment", "/api/stores"));
+    private static String wineOf(Answer release) {
+        return "/api/products/"
+                + JsonMapper.shared().readTree(release.body()).path("productId").asString("");
     }
 
-    private Flux<Answer> read(@Nullable Jwt member, String... paths) {
-        return Flux.just(paths)
-                .flatMap(path ->
-                        shared.getRecent(path, member)
-                                .filter(ServiceCalls.Response::isOk)
-                                .map(answer -> new Answer(path, answer.body()))
-                                .onErrorComplete());
+    /// @param missing gets the path, unless the visitor may not read it
+    private Flux<Answer> read(String path, @Nullable Jwt member, Set<String> missing) {
+        if (shared.has(path, member)) {
+            missing.add(path);
+        }
+        return shared.getRecent(path, member)
+                .filter(ServiceCalls.Response::isOk)
+                .map(answer -> new Answer(path, answer.body()))
+                .onErrorComplete()
+                .flux();
     }
 
     /// The time has whole seconds, so that all visitors of one second get the same document.

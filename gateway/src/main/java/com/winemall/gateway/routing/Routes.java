@@ -6,7 +6,6 @@ import static com.winemall.gateway.routing.TimeoutProfile.CREDENTIALS;
 import static com.winemall.gateway.routing.TimeoutProfile.DOCUMENTS;
 import static com.winemall.gateway.routing.TimeoutProfile.EXPORT;
 import static com.winemall.gateway.routing.TimeoutProfile.HASHING;
-import static com.winemall.gateway.routing.TimeoutProfile.LIVE;
 import static com.winemall.gateway.routing.TimeoutProfile.OPERATIONS;
 import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
 import static com.winemall.gateway.routing.TimeoutProfile.PAYMENT;
@@ -48,7 +47,6 @@ class Routes {
 
     @Bean
     RouteLocator routeLocator() {
-        add(ORDER_SERVICE, LIVE, "/api/orders/live", "/api/live");
         add(ORDER_ORCHESTRATOR, ORDINARY, "/api/orders/*/timeline");
         add(ORDER_SERVICE, CHECKOUT, "/api/orders/*/fulfilment", "/api/orders/*/payment-sessions");
         add(

@@ -7,7 +7,6 @@ import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.netty.buffer.Unpooled;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +33,7 @@ public final class DirectExchange {
     private final String origin;
     private final ProblemWriter problems;
     private final OpenRequests open;
+    private volatile boolean isPassedOn;
 
     DirectExchange(
             HttpServerRequest request,
@@ -78,6 +78,7 @@ public final class DirectExchange {
         return headers;
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // the keys are strings
     public @Nullable String cookie(String name) {
         var cookies = request.allCookies().get(name);
         return cookies == null ? null : cookies.getFirst().value();
@@ -94,9 +95,8 @@ public final class DirectExchange {
 
     /// Returns the client's address, also behind a trusted proxy.
     public InetAddress address() {
-        return request.remoteAddress() instanceof InetSocketAddress client
-                ? client.getAddress()
-                : InetAddress.getLoopbackAddress();
+        var client = request.remoteAddress();
+        return client == null ? InetAddress.getLoopbackAddress() : client.getAddress();
     }
 
     /// Whether the cookies of this request may be used; see [AccessCookie].
@@ -147,6 +147,15 @@ public final class DirectExchange {
                         response.status(HttpStatus.SWITCHING_PROTOCOLS.value())
                                 .sendWebsocket((in, _) -> serve.apply(in), spec))
                 .subscribeOn(eventLoop);
+    }
+
+    /// Leaves the request to Spring's filters and routes, instead of responding.
+    public Mono<Void> passOn() {
+        return Mono.fromRunnable(() -> isPassedOn = true);
+    }
+
+    boolean isPassedOn() {
+        return isPassedOn;
     }
 
     /// Responds with a problem document.

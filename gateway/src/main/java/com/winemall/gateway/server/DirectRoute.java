@@ -2,6 +2,7 @@ package com.winemall.gateway.server;
 
 import org.springframework.http.HttpMethod;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerRequest;
 
 /// A kind of request that each visitor of a crowd sends. The web server answers it without Spring's
 /// filters and routing, which cost more than such an answer does (ADR 76).
@@ -18,6 +19,11 @@ public interface DirectRoute {
     ///
     /// @param path as the client has written it, without the query
     boolean matches(HttpMethod method, String path);
+
+    /// A further condition for a request that matches, such as one about its headers.
+    default boolean accepts(HttpServerRequest request) {
+        return true;
+    }
 
     /// Responds without blocking the calling thread.
     Mono<Void> answer(DirectExchange exchange);

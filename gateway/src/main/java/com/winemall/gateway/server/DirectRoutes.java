@@ -7,13 +7,18 @@ import com.winemall.gateway.ratelimit.OverBudget;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import com.winemall.gateway.tracing.TracedRequests;
 import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.reactor.netty.NettyRouteProvider;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.http.server.reactive.ReactorHttpHandlerAdapter;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 import reactor.netty.channel.AbortedException;
 import reactor.netty.http.server.HttpServerRequest;
@@ -37,6 +42,7 @@ class DirectRoutes implements NettyRouteProvider {
     private final OpenRequests open;
     private final OriginFilter origins;
     private final ProblemWriter problems;
+    private final Supplier<ReactorHttpHandlerAdapter> spring;
 
     DirectRoutes(
             List<DirectRoute> all,
@@ -47,7 +53,8 @@ class DirectRoutes implements NettyRouteProvider {
             LoadShedding shedding,
             OpenRequests open,
             OriginFilter origins,
-            ProblemWriter problems) {
+            ProblemWriter problems,
+            ObjectProvider<HttpHandler> spring) {
         this.all = all;
         this.metrics = metrics;
         this.shopUrl = shopUrl;
@@ -57,6 +64,8 @@ class DirectRoutes implements NettyRouteProvider {
         this.open = open;
         this.origins = origins;
         this.problems = problems;
+        // Spring creates its handler after the web server.
+        this.spring = SingletonSupplier.of(() -> new ReactorHttpHandlerAdapter(spring.getObject()));
     }
 
     @Override
@@ -65,8 +74,9 @@ class DirectRoutes implements NettyRouteProvider {
             routes.route(
                     request ->
                             route.matches(
-                                    HttpMethod.valueOf(request.method().name()),
-                                    DirectExchange.pathOf(request)),
+                                            HttpMethod.valueOf(request.method().name()),
+                                            DirectExchange.pathOf(request))
+                                    && route.accepts(request),
                     (request, response) -> serve(route, request, response));
         }
         return routes;
@@ -85,12 +95,17 @@ class DirectRoutes implements NettyRouteProvider {
                         response.hasSentHeaders() || failure instanceof AbortedException
                                 ? Mono.error(failure)
                                 : fail(exchange, id, failure))
-                .doFinally(_ ->
-                        metrics.record(
-                                exchange.method(),
-                                route.name(),
-                                HttpStatusCode.valueOf(response.status().code()),
-                                start));
+                .then(
+                        Mono.defer(() ->
+                                exchange.isPassedOn()
+                                        ? spring.get().apply(request, response)
+                                        : Mono.empty()))
+                .doFinally(_ -> {
+                    if (!exchange.isPassedOn()) {
+                        var status = HttpStatusCode.valueOf(response.status().code());
+                        metrics.record(exchange.method(), route.name(), status, start);
+                    }
+                });
     }
 
     private Mono<Void> admit(DirectRoute route, DirectExchange exchange) {

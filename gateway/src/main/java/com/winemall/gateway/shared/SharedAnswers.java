@@ -2,7 +2,6 @@ package com.winemall.gateway.shared;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.gateway.authentication.AccessToken;
 import com.winemall.gateway.ratelimit.Budget;
 import com.winemall.gateway.ratelimit.Budgets;
 import com.winemall.gateway.routing.ServiceCalls;
@@ -96,10 +95,11 @@ public class SharedAnswers {
         if (!needsLogin(resource)) {
             return true;
         }
-        return reader != null
-                && (resource.audience == Resource.Audience.MEMBERS
-                        || Boolean.TRUE.equals(reader.getClaims().get("adult"))
-                        || AccessToken.isOfStaff(reader));
+        return switch (Clearance.of(reader)) {
+            case VISITOR -> false;
+            case MEMBER -> resource.audience == Resource.Audience.MEMBERS;
+            case ADULT -> true;
+        };
     }
 
     /// If the resource needs a login, the call is made with the token of the first reader in this

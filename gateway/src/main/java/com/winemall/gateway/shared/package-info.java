@@ -1,6 +1,6 @@
 /// Answers of the API that are the same for all visitors. The gateway reads each once a second at
 /// most, however many pages want it (ADR 52).
-@ApplicationModule(allowedDependencies = {"authentication", "problem", "ratelimit", "routing"})
+@ApplicationModule(allowedDependencies = {"authentication", "ratelimit", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.shared;
 

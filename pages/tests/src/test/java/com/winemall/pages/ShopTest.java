@@ -11,7 +11,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.util.List;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -59,10 +58,14 @@ import org.springframework.test.util.ReflectionTestUtils;
 
         @Override
         public void beforeEach(ExtensionContext context) {
-            var shared =
-                    SpringExtension.getApplicationContext(context).getBean(SharedAnswers.class);
-            for (var cache : List.of("answers", "recent")) {
-                ((Cache<?, ?>) ReflectionTestUtils.getField(shared, cache)).invalidateAll();
+            var beans = SpringExtension.getApplicationContext(context);
+            forget(beans.getBean(SharedAnswers.class), "answers", "recent");
+            forget(beans.getBean("documents"), "written");
+        }
+
+        private static void forget(Object bean, String... caches) {
+            for (var cache : caches) {
+                ((Cache<?, ?>) ReflectionTestUtils.getField(bean, cache)).invalidateAll();
             }
         }
     }

@@ -37,6 +37,7 @@ final class ReverseProxy implements AutoCloseable {
                 pid DIRECTORY/nginx.pid;
                 """
                         + documented("nginx", directory)
+                                .replace("/var/lib/nginx", "DIRECTORY")
                                 .replace("listen ", "listen 127.0.0.1:")
                                 .replace(
                                         "http {",

@@ -1,0 +1,83 @@
+package com.winemall.gateway.pages;
+
+import com.winemall.gateway.authentication.Identities;
+import com.winemall.gateway.server.DirectExchange;
+import com.winemall.gateway.server.DirectRoute;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.springframework.http.HttpMethod;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Answers the address of each page with one of the [Documents].
+@Component
+class DocumentRoute implements DirectRoute {
+
+    private static final Pattern ID = Pattern.compile("[\\w.-]+");
+
+    private final Set<String> fixed = new HashSet<>();
+
+    /// The paths that end with a variable, by what comes before it.
+    private final Map<String, String> byParent = new HashMap<>();
+
+    private final Documents documents;
+    private final Identities identities;
+
+    DocumentRoute(Documents documents, Identities identities) {
+        this.documents = documents;
+        this.identities = identities;
+        for (var page : documents.pages()) {
+            if (parentOf(page).contains("{")) {
+                throw new IllegalStateException("only the last segment may be a variable: " + page);
+            }
+            if (page.contains("{")) {
+                byParent.put(parentOf(page), page);
+            } else {
+                fixed.add(page);
+            }
+        }
+    }
+
+    @Override
+    public String name() {
+        return "documents";
+    }
+
+    @Override
+    public boolean matches(HttpMethod method, String path) {
+        return (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
+                && (fixed.contains(path)
+                        || (byParent.containsKey(parentOf(path))
+                                && ID.matcher(idOf(path)).matches()));
+    }
+
+    @Override
+    public Mono<Void> answer(DirectExchange exchange) {
+        var address = addressOf(exchange.origin(), exchange.path());
+        return identities
+                .memberOf(Preloads.existFor(address.page()) ? exchange.accessCookie() : null)
+                .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
+                .flatMap(document ->
+                        exchange.send(
+                                document.status().value(),
+                                document.answer(exchange.headers(), exchange.responseHeaders())));
+    }
+
+    private PageAddress addressOf(String origin, String path) {
+        var page = fixed.contains(path) ? null : byParent.get(parentOf(path));
+        return page == null
+                ? new PageAddress(origin, path, "")
+                : new PageAddress(origin, page, idOf(path));
+    }
+
+    private static String parentOf(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    private static String idOf(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+}

@@ -1,0 +1,71 @@
+package com.winemall.gateway.server;
+
+import com.winemall.gateway.authentication.Identities;
+import com.winemall.gateway.authentication.Identity;
+import com.winemall.gateway.problem.GatewayProblem;
+import com.winemall.gateway.ratelimit.RateLimiter;
+import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import com.winemall.gateway.ratelimit.RateLimiter.Permit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Authenticates the caller of a [DirectRoute] and applies the rate limits, as
+/// `AuthenticationFilter` does for routed requests. The limits are counted in this gateway alone.
+@Component
+public class Callers {
+
+    private final Identities identities;
+    private final RateLimiter limits;
+
+    Callers(Identities identities, RateLimiter limits) {
+        this.identities = identities;
+        this.limits = limits;
+    }
+
+    /// Refuses the request, or lets the route serve it.
+    ///
+    /// @param isPublic whether the request needs no access token
+    public Mono<Void> admit(DirectExchange exchange, boolean isPublic, Admitted then) {
+        return identities
+                .identify(
+                        exchange.bearerToken(),
+                        exchange.accessCookie(),
+                        exchange::isSameOrigin,
+                        () -> isPublic)
+                .flatMap(identity -> {
+                    var token = identity instanceof Identity.Customer known ? known.token() : null;
+                    var client =
+                            new Client(
+                                    token == null ? null : token.getSubject(), exchange.address());
+                    if (limits.acquireLocally(false, client) instanceof Permit.Later(var delay)) {
+                        return exchange.tooManyRequests(delay);
+                    }
+                    return switch (identity) {
+                        case Identity.Customer _ -> then.serve(token);
+                        case Identity.Anonymous _ ->
+                                isPublic
+                                        ? then.serve(null)
+                                        : exchange.refuse(
+                                                GatewayProblem.UNAUTHENTICATED, "Log in first");
+                        case Identity.InvalidToken _ ->
+                                exchange.refuse(
+                                        GatewayProblem.UNAUTHENTICATED,
+                                        "The access token is invalid or expired");
+                        case Identity.CrossSiteRequest _ ->
+                                exchange.refuse(
+                                        GatewayProblem.FORBIDDEN,
+                                        "Cookies are accepted only with requests from the shop's own pages");
+                        case Identity.KeysUnavailable _ -> exchange.unavailable();
+                    };
+                });
+    }
+
+    /// What a route does for a caller who is admitted.
+    public interface Admitted {
+
+        /// @param token verified; null for a visitor who is not logged in
+        Mono<Void> serve(@Nullable Jwt token);
+    }
+}

@@ -1,0 +1,90 @@
+package com.winemall.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// The rules for all requests also hold for those that skip Spring's filters.
+@GatewayTest
+@Tag("slow")
+class DirectRoutesIT {
+
+    private static final String[] OWN_PAGE = {"Sec-Fetch-Site", "same-origin"};
+
+    private final int port;
+    private final MeterRegistry meters;
+
+    DirectRoutesIT(@LocalServerPort int port, MeterRegistry meters) {
+        this.port = port;
+        this.meters = meters;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/basket, documents, 200",
+        "/api/closure, shared, 200",
+        "/api/live, /api/orders/live, 400"
+    })
+    void a_response_has_the_security_headers_and_is_timed(String path, String name, String status) {
+        var client = Client.of(port);
+
+        var answer =
+                client.send(client.to(path).headers(OWN_PAGE).header("X-Forwarded-Proto", "https"));
+
+        assertThat(answer.status()).hasToString(status);
+        assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
+        assertThat(answer.header("X-Frame-Options")).isEqualTo("DENY");
+        assertThat(answer.header("Strict-Transport-Security")).isNotEmpty();
+        assertThat(answer.header("X-Request-Id")).matches("[0-9a-f]{32}");
+        var timed = meters.find("http.server.requests").tags("uri", name, "status", status);
+        await().until(() -> timed.timer() != null);
+    }
+
+    @Test
+    void the_id_of_a_request_is_that_of_the_clients_trace() {
+        var trace = "4bf92f3577b34da6a3ce929d0e0e4736";
+
+        var answer =
+                Client.of(port)
+                        .get("/basket", "traceparent", "00-" + trace + "-00f067aa0ba902b7-01");
+
+        assertThat(answer.header("X-Request-Id")).isEqualTo(trace);
+    }
+
+    @Test
+    void the_rate_limit_is_that_of_the_address_behind_the_proxy() {
+        var client = Client.of(port);
+
+        assertThat(Stream.generate(() -> client.get("/api/closure", OWN_PAGE).status()).limit(80))
+                .contains(429);
+
+        assertThat(Client.of(port).get("/api/closure", OWN_PAGE).status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_visitor_does_not_get_what_members_share() {
+        assertThat(Client.of(port).getAsCustomer("/api/stores", OWN_PAGE).status()).isEqualTo(200);
+
+        var refusal = Client.of(port).get("/api/stores", OWN_PAGE);
+
+        assertThat(refusal.code()).isEqualTo("UNAUTHENTICATED");
+        assertThat(refusal.header("X-Request-Id")).hasSize(32);
+    }
+
+    @Test
+    void a_head_request_gets_the_length_of_the_document() {
+        var client = Client.of(port);
+
+        var head = client.send(client.to("/basket").HEAD());
+
+        assertThat(head.header("Content-Length"))
+                .isEqualTo(client.get("/basket").header("Content-Length"));
+    }
+}
