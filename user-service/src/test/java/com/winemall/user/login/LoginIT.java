@@ -258,6 +258,7 @@ class LoginIT {
 
         assertThat(right.outcome()).isEqualTo("429 LOGIN_LOCKED");
         assertThat(right.header("Retry-After")).isEqualTo("30");
+        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("429 LOGIN_LOCKED");
     }
 
     @Test
