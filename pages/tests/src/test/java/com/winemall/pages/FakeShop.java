@@ -130,6 +130,7 @@ final class FakeShop {
     final Map<String, Map<String, Object>> wines = new LinkedHashMap<>();
     final OpenApiCheck openApi = new OpenApiCheck();
     final FakeProviders providers = new FakeProviders();
+    final FakeStores stores = new FakeStores();
     final FakeReleases releases = new FakeReleases(this);
     final FakeAllocations allocations = new FakeAllocations();
     final FakeDeliveries deliveries = new FakeDeliveries(this);
@@ -202,6 +203,7 @@ final class FakeShop {
 
     /// Resets the shop to its initial data.
     void open() {
+        stores.isEmpty = false;
         providers.reset();
         office.open();
         wineImports.open();
@@ -403,7 +405,7 @@ final class FakeShop {
                 .add(allocations.routes())
                 .add(announcements.routes())
                 .add(releases.routes())
-                .add(FakeStores.routes())
+                .add(stores.routes())
                 .add(deliveries.routes())
                 .add(office.routes())
                 .add(wineImports.routes())

@@ -27,11 +27,11 @@ final class FakeStores {
                             "closed",
                             false));
 
-    private FakeStores() {}
+    volatile boolean isEmpty;
 
-    static RouterFunction<ServerResponse> routes() {
+    RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
-                .GET("/api/stores", _ -> json(STORES))
+                .GET("/api/stores", _ -> json(isEmpty ? List.of() : STORES))
                 .GET(
                         "/api/fulfilment",
                         _ -> json(Map.of("pickup", true, "delivery", true, "deliveryCost", 0)))

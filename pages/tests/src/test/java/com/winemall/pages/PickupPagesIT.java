@@ -125,7 +125,7 @@ class PickupPagesIT {
 
     @Test
     void an_order_that_began_without_a_checkout_asks_for_the_address_before_it_is_paid(Page page) {
-        answer(page, "/api/stores", "[]");
+        shop.stores.isEmpty = true;
         answer(
                 page,
                 "/api/fulfilment",
@@ -158,7 +158,7 @@ class PickupPagesIT {
     void the_first_price_that_a_visitor_sees_includes_the_delivery(Page page) {
         var wine = address + "/products/" + FakeShop.ALMAVIVA;
         page.route(wine, PickupPagesIT::sellFromFrance);
-        answer(page, "/api/stores", "[]");
+        shop.stores.isEmpty = true;
         answer(
                 page,
                 "/api/fulfilment",
