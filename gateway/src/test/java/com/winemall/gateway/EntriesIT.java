@@ -154,6 +154,28 @@ class EntriesIT {
     }
 
     @Test
+    void an_entry_that_is_set_aside_holds_up_neither_other_entries_nor_the_watermark() {
+        var slow = Sinks.<Object>one();
+        reply(_ ->
+                switch (batches.size()) {
+                    case 1 -> Mono.just(again("SIDE_BATCH"));
+                    case 2 -> slow.asMono();
+                    default -> Mono.just(ADMITTED);
+                });
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var aside = threads.submit(() -> enter("{}").status());
+            await().atMost(TIMEOUT).until(() -> batches.size() == 2);
+            var arrivedAt = Instant.parse(batches.getFirst().at("/0/arrivedAt").asString());
+
+            assertThat(enter("{}").status()).isEqualTo(201);
+            await().atMost(TIMEOUT).until(() -> reports.stream().anyMatch(arrivedAt::isBefore));
+
+            slow.tryEmitValue(ADMITTED).orThrow();
+            assertThat(aside).succeedsWithin(TIMEOUT).isEqualTo(201);
+        }
+    }
+
+    @Test
     void entries_that_are_refused_do_not_wait_in_the_queue() {
         var slow = Sinks.<Object>one();
         reply(_ -> slow.asMono());

@@ -31,9 +31,10 @@ class EntryBatches {
 
     /// Blocks until the service has responded.
     ///
+    /// @param watermark null for a batch of the side queue
     /// @return one outcome for each of the entries
     /// @throws RuntimeException if the service does not respond, or refuses the whole batch
-    List<Outcome> send(PoolKind kind, List<Waiting> batch, Instant watermark) {
+    List<Outcome> send(PoolKind kind, List<Waiting> batch, @Nullable Instant watermark) {
         var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
         var response =
                 Objects.requireNonNull(post(kind.upstream(), kind, entries, watermark).block());
@@ -57,12 +58,13 @@ class EntryBatches {
     }
 
     private Mono<ServiceCalls.Response> post(
-            Upstream upstream, PoolKind kind, List<Arrived> entries, Instant watermark) {
-        var batch = new Batch(entries, new Watermark(gateway, watermark));
+            Upstream upstream, PoolKind kind, List<Arrived> entries, @Nullable Instant watermark) {
+        var batch =
+                new Batch(entries, watermark == null ? null : new Watermark(gateway, watermark));
         return calls.post(upstream, kind.batches(), Map.of(), json.writeValueAsBytes(batch));
     }
 
-    private record Batch(List<Arrived> entries, Watermark watermark) {}
+    private record Batch(List<Arrived> entries, @Nullable Watermark watermark) {}
 
     private record Arrived(@JsonUnwrapped Entry entry, Instant arrivedAt) {}
 

@@ -12,10 +12,14 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,17 +46,15 @@ final class EntryQueue {
     /// Openings are nearly always at a full second, so the watermark is reported just after each.
     private static final long REPORT_EVERY_MILLIS = 1_000;
 
-    /// The first entry after a pause waits this long for others. If it is the first of a crowd,
-    /// they share a batch and a commit.
-    private static final Duration LINGER = Duration.ofMillis(50);
-
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-
     /// The queue keeps resending an entry for this long if its service cannot decide it yet.
     private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
 
     private final BlockingQueue<Waiting> queue =
             new PriorityBlockingQueue<>(BATCH_MAX, Comparator.comparingLong(it -> it.place));
+
+    /// The service sets entries to allocations aside. They may have to wait for a lock, and must
+    /// hold up neither a release nor the watermark.
+    private final BlockingQueue<Waiting> sideQueue = new LinkedBlockingQueue<>();
 
     /// All entries that are being checked, wait in the queue, are being sent or will be sent again,
     /// oldest first.
@@ -61,7 +63,15 @@ final class EntryQueue {
     private Disposable reporting = Disposables.disposed();
     private long places;
     private final Thread sender =
-            Thread.ofPlatform().name("entries").daemon().unstarted(this::sendAll);
+            Thread.ofPlatform()
+                    .name("entries")
+                    .daemon()
+                    .unstarted(() -> sendAll(queue, this::watermark));
+    private final Thread sideSender =
+            Thread.ofVirtual().name("side-entries").unstarted(() -> sendAll(sideQueue, () -> null));
+    private final ExecutorService answering =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().name("answers").daemon().factory());
     private final PoolKind kind;
     private final EntryBatches batches;
     private final Clock clock;
@@ -97,6 +107,7 @@ final class EntryQueue {
 
     void start() {
         sender.start();
+        sideSender.start();
         reporting =
                 Mono.defer(() ->
                                 Mono.delay(
@@ -117,22 +128,25 @@ final class EntryQueue {
     void stop() {
         reporting.dispose();
         sender.interrupt();
+        sideSender.interrupt();
+        answering.shutdown();
     }
 
-    private void sendAll() {
+    private void sendAll(BlockingQueue<Waiting> source, Supplier<@Nullable Instant> watermark) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                send(nextBatch());
+                send(nextBatch(source), source, watermark.get());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private List<Waiting> nextBatch() throws InterruptedException {
+    private static List<Waiting> nextBatch(BlockingQueue<Waiting> source)
+            throws InterruptedException {
         List<Waiting> batch = new ArrayList<>();
         int bytes = 0;
-        for (var next = first(); next != null; next = queue.poll()) {
+        for (var next = source.take(); next != null; next = source.poll()) {
             // An entry is cancelled when its client has disconnected, and is then not sent.
             if (!next.outcome().isCancelled()) {
                 batch.add(next);
@@ -145,20 +159,23 @@ final class EntryQueue {
         return batch;
     }
 
-    private Waiting first() throws InterruptedException {
-        var first = queue.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-        if (first == null) {
-            first = queue.take();
-            LockSupport.parkNanos(LINGER.toNanos());
-        }
-        return first;
-    }
-
-    private void send(List<Waiting> batch) {
+    private void send(
+            List<Waiting> batch, BlockingQueue<Waiting> source, @Nullable Instant watermark) {
         try {
-            var outcomes = batches.send(kind, batch, watermark());
+            var outcomes = batches.send(kind, batch, watermark);
             var next = outcomes.iterator();
-            batch.forEach(waiting -> finish(waiting, next.next()));
+            List<Runnable> answers = new ArrayList<>();
+            for (var waiting : batch) {
+                var outcome = next.next();
+                if (outcome instanceof Outcome.Again(var after, var waitsFor)) {
+                    repeat(waiting, after, waitsFor);
+                } else {
+                    decided(waiting);
+                    answers.add(() -> waiting.outcome().complete(outcome));
+                }
+            }
+            // The next batch does not wait until these answers are written.
+            answering.execute(() -> answers.forEach(Runnable::run));
             // The oldest entry still waits for a draw, so another gateway or instance has to go on
             // first.
             if (!outcomes.isEmpty()
@@ -170,7 +187,7 @@ final class EntryQueue {
             // The service hangs, so all waiting entries fail now. Otherwise each further batch
             // would wait for its own timeout.
             if (e.getCause() instanceof TimeoutException) {
-                queue.drainTo(batch);
+                source.drainTo(batch);
             }
             if (!(e instanceof CallNotPermittedException)) {
                 log.atWarn()
@@ -182,16 +199,16 @@ final class EntryQueue {
         }
     }
 
-    private void finish(Waiting waiting, Outcome outcome) {
-        if (!(outcome instanceof Outcome.Again(var after, var waitsFor))) {
-            waiting.outcome().complete(outcome);
-            return;
-        }
+    private void repeat(Waiting waiting, Duration after, Outcome.Wait waitsFor) {
         var later =
                 CompletableFuture.delayedExecutor(
                         after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
         switch (waitsFor) {
             case DRAW -> waiting.join();
+            case SIDE_BATCH -> {
+                decided(waiting);
+                sideQueue.add(waiting);
+            }
             case OPENING -> {
                 decided(waiting);
                 later.execute(() -> receive(waiting.entry(), waiting.outcome()).join());

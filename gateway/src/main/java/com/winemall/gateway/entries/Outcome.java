@@ -28,7 +28,9 @@ sealed interface Outcome {
         OPENING,
         /// The draw of a lottery, for which this or another gateway may still hold entries. No
         /// later entry may overtake it.
-        DRAW
+        DRAW,
+        /// A batch of the side queue, because the order of arrival does not matter for this entry.
+        SIDE_BATCH
     }
 
     static Refused tooMany(Duration retryAfter) {

@@ -17,6 +17,7 @@ import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
+import com.winemall.order.sales.core.LockedShares;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The one way to change sales: locks a sale or one share of it, lets a rule of the core decide,
+/// The one way to change sales: locks a sale or some of its shares, lets a rule of the core decide,
 /// and stores and announces the result with its orders and messages. It joins the transaction under
 /// way, if there is one. It is also the timer of sales.
 @Component
@@ -116,17 +117,19 @@ public class SaleChanges implements DueRows {
     @Transactional
     public <R> Optional<R> changeShare(
             SaleId id, CustomerId customer, Function<LockedShare, R> rule) {
-        return sales.lockShare(id, customer)
+        return changeShares(id, Set.of(customer), shares -> rule.apply(shares.of(customer)));
+    }
+
+    /// @return empty if there is no such sale, or it was deleted
+    @Transactional
+    public <R> Optional<R> changeShares(
+            SaleId id, Set<CustomerId> customers, Function<LockedShares, R> rules) {
+        return sales.lockShares(id, customers)
                 .filter(it -> it.deletedAt() == null)
                 .map(sale -> {
-                    var share =
-                            new LockedShare(
-                                    sale,
-                                    customer,
-                                    sales.recordsOf(id).holdingsOf(customer),
-                                    context());
-                    var result = rule.apply(share);
-                    store(sale, share.effects());
+                    var shares = new LockedShares(sale, sales.holdingsOf(id, customers), context());
+                    var result = rules.apply(shares);
+                    store(sale, shares.effects());
                     return result;
                 });
     }

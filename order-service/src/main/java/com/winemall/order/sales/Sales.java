@@ -2,6 +2,7 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
@@ -29,9 +30,12 @@ public interface Sales {
     /// Locks sales that are due, skipping those that another transaction has locked.
     List<Sale> lockDue(Instant now, int max);
 
-    /// Locks one customer's share, and keeps its sale from changing. Other shares can be locked at
-    /// the same time.
-    Optional<Sale> lockShare(SaleId id, CustomerId customer);
+    /// Locks the shares of these customers in the order of their ids, and keeps the sale from
+    /// changing. Other shares can be locked at the same time.
+    Optional<Sale> lockShares(SaleId id, Set<CustomerId> customers);
+
+    /// Returns these customers' part of the list of an allocation.
+    Holdings holdingsOf(SaleId id, Set<CustomerId> customers);
 
     /// Also finds a sale that was deleted.
     Optional<Sale> find(SaleId id);

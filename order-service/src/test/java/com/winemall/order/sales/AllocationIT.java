@@ -19,6 +19,11 @@ import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+import com.winemall.firstcome.batches.BatchedEntry;
+import com.winemall.firstcome.batches.EntryApi;
+import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -26,7 +31,9 @@ import com.winemall.order.Shop;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.shop.Members.Member;
+import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,6 +172,45 @@ class AllocationIT {
         var answer = changes.changeShare(id, kim.id(), _ -> take(lee, 2, "first"));
 
         assertThat(answer.orElseThrow().status()).isEqualTo(201);
+    }
+
+    @Test
+    void the_entries_of_a_side_batch_share_a_commit_and_see_each_other(
+            @Autowired EntryBatches batches,
+            @Autowired EntryApi<EnterSale> api,
+            @Autowired Watermarks watermarks) {
+        plan(4, "");
+        list(kim, 1, lee, 1);
+        var entries =
+                Stream.of(kim, park, lee, kim)
+                        .map(it ->
+                                new BatchedEntry(
+                                        id.toString(),
+                                        new Secret(as(it).token()),
+                                        null,
+                                        null,
+                                        null,
+                                        null))
+                        .toList();
+        var watermark = new Watermarks.Watermark(UUID.randomUUID(), Instant.now());
+
+        var first = batches.answer(new EntryBatches.Batch(entries, watermark), api);
+        watermarks.report(watermark, Duration.ZERO);
+        var aside = batches.answer(new EntryBatches.Batch(entries, null), api);
+
+        assertThat(first.replies())
+                .extracting(EntryBatches.Reply::waitsFor)
+                .containsOnly(Attempt.Wait.SIDE_BATCH);
+        assertThat(aside.replies())
+                .extracting(it -> it.response().status())
+                .containsExactly(201, 403, 201, 409);
+        assertThat(
+                        jdbc.sql(
+                                        "select distinct xmin::text from allocation_log where allocation_id = ? and action = 'TAKEN'")
+                                .param(id.value())
+                                .query(String.class)
+                                .list())
+                .hasSize(1);
     }
 
     @Test

@@ -14,6 +14,7 @@ import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
+import com.winemall.order.sales.core.LockedShares;
 import com.winemall.order.sales.core.LogEntry;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
@@ -109,8 +110,8 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
 
     /// As `SaleChanges.changeShare`.
     Following changeShare(CustomerId customer, Consumer<LockedShare> rule) {
-        var locked = new LockedShare(sale, customer, holdingsOf(customer), context());
-        rule.accept(locked);
+        var locked = new LockedShares(sale, holdingsOf(customer), context());
+        rule.accept(locked.of(customer));
         return store(locked.effects());
     }
 

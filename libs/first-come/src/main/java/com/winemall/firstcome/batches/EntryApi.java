@@ -28,6 +28,12 @@ public interface EntryApi<C> {
     /// @throws ProblemException if the entry is refused
     C check(UUID poolId, Caller caller, BatchedEntry entry);
 
+    /// Whether the order of arrival matters for this entry. The gateway sends the other entries in
+    /// batches of their own, so that they hold up no crowd.
+    default boolean isFirstCome(C command) {
+        return true;
+    }
+
     /// Decides about the checked entries of one pool, in their order.
     ///
     /// @return one decision for each command

@@ -71,8 +71,11 @@ public class EntryBatches {
     private <C> Replies replies(Batch batch, EntryApi<C> api) {
         var run = new Run<>(api);
         var slots = batch.entries().parallelStream().map(run::check).toList();
+        if (batch.watermark() != null) {
+            slots.forEach(run::setAsideUnlessFirstCome);
+        }
         slots.stream()
-                .filter(slot -> slot.command != null)
+                .filter(slot -> slot.decision == null)
                 .collect(Collectors.groupingBy(slot -> idOf(slot.poolId)))
                 .forEach(run::decide);
         return new Replies(slots.parallelStream().map(run::reply).toList());
@@ -102,6 +105,12 @@ public class EntryBatches {
                 slot.decision = refusal(problemOf(e, entry.poolId()));
             }
             return slot;
+        }
+
+        void setAsideUnlessFirstCome(Slot<C> slot) {
+            if (slot.command != null && !api.isFirstCome(slot.command)) {
+                slot.decision = new Decision.Again(Duration.ZERO, Attempt.Wait.SIDE_BATCH);
+            }
         }
 
         void decide(UUID poolId, List<Slot<C>> slots) {
@@ -214,7 +223,7 @@ public class EntryBatches {
     /// What the gateway sends.
     ///
     /// @param entries empty if the gateway only reports its watermark
-    /// @param watermark absent if the caller holds no other entries
+    /// @param watermark absent if no first-come entries wait behind this batch
     public record Batch(List<BatchedEntry> entries, Watermarks.@Nullable Watermark watermark) {}
 
     /// @param replies one for each entry

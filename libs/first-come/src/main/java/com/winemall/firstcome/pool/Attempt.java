@@ -20,6 +20,9 @@ public sealed interface Attempt {
         OPENING,
         /// The draw of an opening that came before the arrival. The arrival keeps its time, and
         /// later ones must not overtake it. The pool limits how long this takes.
-        DRAW
+        DRAW,
+        /// A batch without a watermark, because the order of arrival does not matter for this
+        /// entry.
+        SIDE_BATCH
     }
 }

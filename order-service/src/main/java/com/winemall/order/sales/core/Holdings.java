@@ -48,6 +48,11 @@ public final class Holdings {
         return shares.get(customer);
     }
 
+    /// Whether the customer has a share or an order.
+    public boolean include(CustomerId customer) {
+        return shares.containsKey(customer) || draws.containsKey(customer);
+    }
+
     /// Returns a customer's orders, the oldest first.
     public List<Draw> drawsOf(CustomerId customer) {
         return draws.getOrDefault(customer, List.of());

@@ -18,13 +18,12 @@ public final class LockedShare {
     private final Instant now;
     private final ListChanges list;
 
-    /// @param own the share and the orders of this customer
-    public LockedShare(Sale sale, CustomerId customer, Holdings own, SaleContext context) {
+    LockedShare(Sale sale, CustomerId customer, ListChanges list) {
         this.sale = sale;
         this.customer = customer;
-        this.own = own;
-        this.now = context.now();
-        this.list = new ListChanges(new SaleEffects(), context, () -> own);
+        this.own = list.holdings();
+        this.now = list.context().now();
+        this.list = list;
     }
 
     /// Orders units of the share. The customer can take those again that the order gives back.
@@ -103,9 +102,5 @@ public final class LockedShare {
 
     private Share share() {
         return Objects.requireNonNull(own.shareOf(customer));
-    }
-
-    public SaleEffects effects() {
-        return list.effects();
     }
 }

@@ -18,7 +18,8 @@ import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -35,7 +36,7 @@ class JdbcAllocations implements Allocations {
             """;
     private static final String DRAWS =
             """
-            select log.action, log.customer_id, log.order_id, log.request_key,
+            select log.number, log.action, log.customer_id, log.order_id, log.request_key,
                    log.quantity as ordered, coalesce(units_kept, log.quantity) as quantity,
                    sale_order.written_off > 0 as has_written_off,
                    sale_order.status, sale_order.has_units
@@ -64,25 +65,38 @@ class JdbcAllocations implements Allocations {
                         .list());
     }
 
-    Holdings holdingsOf(SaleId id, CustomerId customer) {
-        var parameters = Map.of("id", id.value(), "customer", customer.value());
+    Holdings holdingsOf(SaleId id, Set<CustomerId> customers) {
         return new Holdings(
-                jdbc.sql(SHARES + "and customer_id = :customer")
-                        .params(parameters)
+                forEach(id, customers, SHARES + "and customer_id = customer", "")
                         .query(JdbcAllocations::share)
                         .list(),
-                jdbc.sql(DRAWS + "and log.customer_id = :customer order by log.number")
-                        .params(parameters)
+                forEach(id, customers, DRAWS + "and log.customer_id = customer", "order by number")
                         .query(JdbcAllocations::draw)
                         .list());
     }
 
-    void lockShare(SaleId id, CustomerId customer) {
-        jdbc.sql(SHARES + "and customer_id = :customer for no key update")
-                .param("id", id.value())
-                .param("customer", customer.value())
+    void lockShares(SaleId id, Set<CustomerId> customers) {
+        forEach(
+                        id,
+                        new TreeSet<>(customers),
+                        SHARES + "and customer_id = customer for no key update",
+                        "")
                 .query((_, _) -> true)
                 .list();
+    }
+
+    /// Runs a query for each `customer` in turn. With `offset 0`, PostgreSQL cannot turn it into a
+    /// join that reads the whole list, which looks short until its statistics are updated.
+    private JdbcClient.StatementSpec forEach(
+            SaleId id, Set<CustomerId> customers, String query, String order) {
+        return jdbc.sql(
+                        """
+                        select * from unnest(:customers::uuid[]) as asked (customer)
+                        cross join lateral (%s offset 0) as own %s
+                        """
+                                .formatted(query, order))
+                .param("id", id.value())
+                .param("customers", texts(customers, CustomerId::value));
     }
 
     void store(SaleId id, SaleEffects effects) {

@@ -33,7 +33,7 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
 
     @Override
     public Holdings holdingsOf(CustomerId customer) {
-        return allocations.holdingsOf(id, customer);
+        return allocations.holdingsOf(id, Set.of(customer));
     }
 
     @Override

@@ -12,6 +12,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
@@ -212,9 +213,14 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public Optional<Sale> lockShare(SaleId id, CustomerId customer) {
+    public Holdings holdingsOf(SaleId id, Set<CustomerId> customers) {
+        return allocations.holdingsOf(id, customers);
+    }
+
+    @Override
+    public Optional<Sale> lockShares(SaleId id, Set<CustomerId> customers) {
         lockList("pg_advisory_xact_lock_shared", id);
-        allocations.lockShare(id, customer);
+        allocations.lockShares(id, customers);
         return find(id);
     }
 

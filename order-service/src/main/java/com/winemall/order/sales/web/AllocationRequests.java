@@ -1,20 +1,24 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.Placing;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.entry.EnterSale;
+import com.winemall.order.sales.entry.TakeSharesHandler;
 import com.winemall.starter.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.http.ResponseEntity;
@@ -24,6 +28,7 @@ import org.springframework.stereotype.Component;
 @Component
 class AllocationRequests implements CustomerRequests {
 
+    private final TakeSharesHandler taking;
     private final SaleChanges changes;
     private final Sales sales;
     private final SaleViews views;
@@ -31,7 +36,13 @@ class AllocationRequests implements CustomerRequests {
     private final Clock clock;
 
     AllocationRequests(
-            SaleChanges changes, Sales sales, SaleViews views, AgeCheck age, Clock clock) {
+            TakeSharesHandler taking,
+            SaleChanges changes,
+            Sales sales,
+            SaleViews views,
+            AgeCheck age,
+            Clock clock) {
+        this.taking = taking;
         this.changes = changes;
         this.sales = sales;
         this.views = views;
@@ -39,16 +50,16 @@ class AllocationRequests implements CustomerRequests {
         this.clock = clock;
     }
 
-    /// Takes units of the customer's share. A share does not run out, so the order of the entries
-    /// does not matter.
-    ResponseEntity<EntryView> enter(EnterSale entry) {
-        var draw =
-                views.placed(
-                        entry.sale(),
-                        change(
-                                entry.sale(),
-                                entry.customerId(),
-                                share -> share.take(entry.quantity(), entry.key())));
+    /// Takes units of the customers' shares.
+    List<Decision> enter(List<EnterSale> entries) {
+        var allocation = entries.getFirst().sale();
+        return taking.handleAll(entries).stream()
+                .<Decision>map(placing -> new Decision.Answer(() -> answer(allocation, placing)))
+                .toList();
+    }
+
+    private ResponseEntity<EntryView> answer(Sale allocation, Placing placing) {
+        var draw = views.placed(allocation, placing);
         return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                 .body(EntryView.of(draw));
     }
@@ -107,8 +118,7 @@ class AllocationRequests implements CustomerRequests {
     /// Applies a rule to the caller's share. Customers who have neither a share nor an order are
     /// refused before any lock is taken, so that they cannot make staff or the timer wait.
     private <R> R change(Sale allocation, CustomerId customer, Function<LockedShare, R> rule) {
-        var own = holdings(allocation, customer);
-        if (own.shareOf(customer) == null && own.drawsOf(customer).isEmpty()) {
+        if (!holdings(allocation, customer).include(customer)) {
             throw views.problem(allocation, allocation.refusalWithoutShare(clock.instant()));
         }
         return changes.changeShare(allocation.id(), customer, rule)

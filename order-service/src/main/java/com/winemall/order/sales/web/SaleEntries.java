@@ -114,12 +114,14 @@ class SaleEntries implements EntryApi<EnterSale> {
     public List<Decision> decide(UUID poolId, List<EnterSale> entries) {
         return switch (entries.getFirst().sale().kind()) {
             case RELEASE -> enterRelease(poolId, entries);
-            case ALLOCATION ->
-                    entries.stream()
-                            .<Decision>map(
-                                    entry -> new Decision.Answer(() -> allocations.enter(entry)))
-                            .toList();
+            case ALLOCATION -> allocations.enter(entries);
         };
+    }
+
+    /// A share does not run out, but its list may be locked by staff.
+    @Override
+    public boolean isFirstCome(EnterSale entry) {
+        return entry.sale().isRelease();
     }
 
     private List<Decision> enterRelease(UUID poolId, List<EnterSale> entries) {

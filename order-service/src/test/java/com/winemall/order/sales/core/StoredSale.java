@@ -220,8 +220,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
-        var locked = new LockedShare(sale, customer, holdingsOf(customer), context());
-        var result = rule.apply(locked);
+        var locked = new LockedShares(sale, holdingsOf(customer), context());
+        var result = rule.apply(locked.of(customer));
         store(locked.effects());
         return result;
     }

@@ -1,0 +1,106 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Placing;
+import com.winemall.starter.commit.CommitOwner;
+import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Orders units of customers' shares. All customers of an allocation get their offers at once, so
+/// their entries share commits, and a waiting entry needs no database connection (ADR 55).
+@Component
+public class TakeSharesHandler implements CommitOwner {
+
+    private static final int REQUESTS_PER_COMMIT_MAX = 200;
+    private static final Linger LINGER = new Linger(Duration.ofMillis(1), Duration.ofMillis(100));
+    private static final int QUEUE_MAX = 5_000;
+
+    private final SaleChanges changes;
+    private final Sales sales;
+    private final Clock clock;
+    private final GroupCommit<List<EnterSale>, List<Placing>> commits;
+
+    TakeSharesHandler(
+            SaleChanges changes, Sales sales, Clock clock, TransactionOperations transaction) {
+        this.changes = changes;
+        this.sales = sales;
+        this.clock = clock;
+        this.commits =
+                new GroupCommit<>(
+                        "take-shares",
+                        transaction,
+                        this::takeAll,
+                        REQUESTS_PER_COMMIT_MAX,
+                        LINGER,
+                        QUEUE_MAX);
+    }
+
+    /// Waits for the commit, and returns one result for each entry.
+    ///
+    /// @throws GroupCommit.Overloaded if too many are waiting; nothing was changed
+    public List<Placing> handleAll(List<EnterSale> entries) {
+        return commits.commit(entries);
+    }
+
+    /// Allocations are locked in the order of their ids, to avoid deadlocks.
+    private List<List<Placing>> takeAll(List<List<EnterSale>> requests) {
+        Map<SaleId, Iterator<Placing>> results = new HashMap<>();
+        requests.stream()
+                .flatMap(List::stream)
+                .collect(
+                        Collectors.groupingBy(
+                                entry -> entry.sale().id(), TreeMap::new, Collectors.toList()))
+                .forEach((id, entries) -> results.put(id, take(id, entries).iterator()));
+        Function<EnterSale, Placing> next =
+                entry -> Objects.requireNonNull(results.get(entry.sale().id())).next();
+        return requests.stream().map(entries -> entries.stream().map(next).toList()).toList();
+    }
+
+    /// Only customers with a share or an order cause a lock, so that others cannot make staff or
+    /// the timer wait.
+    private List<Placing> take(SaleId id, List<EnterSale> entries) {
+        var customers = entries.stream().map(EnterSale::customerId).collect(Collectors.toSet());
+        var listed =
+                customers.stream()
+                        .filter(sales.holdingsOf(id, customers)::include)
+                        .collect(Collectors.toSet());
+        if (listed.isEmpty()) {
+            return refuseAll(entries);
+        }
+        return changes.changeShares(
+                        id,
+                        listed,
+                        shares ->
+                                entries.stream()
+                                        .map(it ->
+                                                shares.of(it.customerId())
+                                                        .take(it.quantity(), it.key()))
+                                        .toList())
+                .orElseGet(() -> refuseAll(entries));
+    }
+
+    private List<Placing> refuseAll(List<EnterSale> entries) {
+        var refusal = entries.getFirst().sale().refusalWithoutShare(clock.instant());
+        return Collections.nCopies(entries.size(), new Placing.Refused(refusal));
+    }
+
+    @Override
+    public GroupCommit<?, ?> commits() {
+        return commits;
+    }
+}
