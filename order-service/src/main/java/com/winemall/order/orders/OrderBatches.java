@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
@@ -166,7 +167,7 @@ public class OrderBatches {
         // waiting for the announcement.
         changes.announce(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));
-        log(batch);
+        AfterCommit.run(() -> log(batch));
     }
 
     /// Creates the outgoing messages. Their ids are derived from the order, so a repeated message

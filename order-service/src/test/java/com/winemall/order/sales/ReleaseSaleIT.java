@@ -38,6 +38,7 @@ import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.sales.entry.EntryHistory;
+import com.winemall.order.sales.web.EntryWarmUp;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -584,6 +585,23 @@ class ReleaseSaleIT {
 
     private static Map<String, Object> batched(SaleId event, String token) {
         return Map.of("poolId", event.toString(), "token", token);
+    }
+
+    @Test
+    void a_warm_up_places_orders_and_leaves_nothing_of_them(
+            @Autowired EntryWarmUp warmUp, @Autowired Sales sales) {
+        var event = merchant.created(plan().quantity(1).startsAt(Instant.now().plusSeconds(600)));
+        var nextNumber = jdbc.sql("select nextval('customer_order_number')").query(Long.class);
+        long before = nextNumber.single();
+
+        warmUp.run(sales.find(event).orElseThrow());
+
+        assertThat(nextNumber.single()).isGreaterThan(before + 10);
+        assertThat(sales.recordsOf(event).hasCustomers()).isFalse();
+        merchant.command(event, "open").expect(200);
+        assertThat(enter(event, newGuest()).number("number")).isEqualTo(1);
+        assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
+        assertThat(awaitPlaced(1, event)).hasSize(1);
     }
 
     @Test

@@ -2,6 +2,7 @@ package com.winemall.firstcome.admission;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.AdmissionStatus;
@@ -14,6 +15,7 @@ import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.postgres.Lots;
@@ -188,6 +190,13 @@ public class AdmissionService {
         return pool.get().state() == PoolState.SETTLED
                 ? Optional.of(new AdmissionResult.Closed())
                 : Optional.empty();
+    }
+
+    /// Runs the code that stores admissions, including the owner's, and keeps nothing.
+    ///
+    /// @param terms of a pool that is not open yet
+    public void dryRun(PoolTerms terms, List<Admission> invented) {
+        writer.dryRun(terms, invented);
     }
 
     /// The person's current place in the pool.

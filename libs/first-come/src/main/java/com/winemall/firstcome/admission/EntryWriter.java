@@ -7,6 +7,7 @@ import com.winemall.firstcome.pool.Entry;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
@@ -63,6 +64,7 @@ public class EntryWriter implements CommitOwner {
     private final PoolScripts scripts;
     private final PoolOwner owner;
     private final Clock clock;
+    private final TransactionOperations transaction;
     private final DirtyPools dirtyPools;
     private final GroupCommit<List<Entry>, List<Optional<String>>> commits;
 
@@ -82,6 +84,7 @@ public class EntryWriter implements CommitOwner {
         this.scripts = scripts;
         this.owner = owner;
         this.clock = clock;
+        this.transaction = transaction;
         this.dirtyPools = dirtyPools;
         this.commits =
                 new GroupCommit<>(
@@ -113,6 +116,29 @@ public class EntryWriter implements CommitOwner {
             entries.forEach(entry -> refusals.putAll(writeAlone(entry)));
             return refusals;
         }
+    }
+
+    /// Stores admissions to a pool that is not open yet, and rolls the transaction back. Neither
+    /// Redis nor Kafka learns of them, because both are told only after a commit.
+    void dryRun(PoolTerms terms, List<Admission> invented) {
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            pools.insert(terms);
+            int epoch = pools.find(terms.poolId()).orElseThrow().epoch();
+            writeBatch(
+                    List.of(
+                            invented.stream()
+                                    .<Entry>map(it ->
+                                            new Entry.Changed(
+                                                    it.poolId(),
+                                                    "0-" + it.ticket(),
+                                                    epoch,
+                                                    Entry.Change.ADMITTED,
+                                                    it,
+                                                    0,
+                                                    false))
+                                    .toList()));
+        });
     }
 
     /// An entry that fails stays in the pool's stream, where a `ReconcilerWorker` finds it.

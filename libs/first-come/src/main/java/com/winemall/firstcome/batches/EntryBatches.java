@@ -56,7 +56,7 @@ public class EntryBatches {
             report(batch.watermark());
         }
         rush.observe(batch.entries().size(), WINNERS_SAGAS);
-        return rush.answerFirst(batch.entries().size(), () -> replies(batch, api));
+        return replies(batch, api);
     }
 
     /// While Redis is down, the entries that need it fail by themselves, and the others go on.

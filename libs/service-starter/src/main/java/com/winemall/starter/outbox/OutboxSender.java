@@ -22,7 +22,6 @@ final class OutboxSender extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
     private static final long POLL_MILLIS = 200;
-    private static final Duration HEAD_START_CHECK = Duration.ofMillis(50);
 
     /// Sent rows are deleted after this delay. It must be far shorter than the lease, because a row
     /// whose lease has expired is sent again.
@@ -95,7 +94,6 @@ final class OutboxSender extends Worker {
                 var first = committed.poll(isRunning() ? POLL_MILLIS : 0, TimeUnit.MILLISECONDS);
                 if (first != null) {
                     batch.add(first);
-                    awaitHeadStartOfCrowd();
                     committed.drainTo(batch, limits.batchMax() - 1);
                     send(batch, sentRows::addAll);
                 }
@@ -114,12 +112,6 @@ final class OutboxSender extends Worker {
             } finally {
                 batch.clear();
             }
-        }
-    }
-
-    private void awaitHeadStartOfCrowd() throws InterruptedException {
-        while (isRunning() && rush.hasHeadStart()) {
-            Thread.sleep(HEAD_START_CHECK);
         }
     }
 

@@ -1,13 +1,10 @@
 package com.winemall.starter.outbox;
 
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /// Tracks whether this instance is busy with a crowd. During a rush, messages for mails and for the
 /// history of entries are held back ([Outbox#addAfterRush]), because handling them would take
-/// processor time from customers who still wait for an answer or to pay. All other messages, and so
-/// the sagas of the winners, wait only while the crowd is being answered, and for a few seconds at
-/// most ([#answerFirst]).
+/// processor time from customers who still wait for an answer or to pay. Sagas never wait for it.
 public final class Rush {
 
     /// At least this many entries or admissions at once count as a crowd.
@@ -16,17 +13,9 @@ public final class Rush {
     /// The longest that anything waits for the end of a rush.
     static final Duration DELAY_MAX = Duration.ofSeconds(45);
 
-    /// All messages wait at most this long for the answers to a crowd. It must be far shorter than
-    /// the lease of the outbox.
-    private static final Duration HEAD_START = Duration.ofSeconds(4);
-
-    /// The crowd has its answers if no further batch follows within this time.
-    private static final Duration GAP_BETWEEN_BATCHES = Duration.ofMillis(300);
-
     private long beginNanos = System.nanoTime();
     private long endNanos = beginNanos;
-    private long nextBatchByNanos = beginNanos;
-    private int batches;
+
     private boolean hasSeenCrowd;
 
     /// Begins or prolongs a rush if this many people are being served together.
@@ -39,31 +28,6 @@ public final class Rush {
             endNanos = now + lasting.toNanos();
             hasSeenCrowd = true;
         }
-    }
-
-    /// Answers a batch of people. If they are a crowd, the outbox sends nothing meanwhile.
-    public <T> T answerFirst(int people, Supplier<T> answers) {
-        if (people < CROWD) {
-            return answers.get();
-        }
-        countBatches(1);
-        try {
-            return answers.get();
-        } finally {
-            countBatches(-1);
-        }
-    }
-
-    private synchronized void countBatches(int change) {
-        batches += change;
-        nextBatchByNanos = System.nanoTime() + GAP_BETWEEN_BATCHES.toNanos();
-    }
-
-    /// Whether a crowd is being answered, and its head start is not over.
-    synchronized boolean hasHeadStart() {
-        long now = System.nanoTime();
-        return (batches > 0 || now - nextBatchByNanos < 0)
-                && now - beginNanos < HEAD_START.toNanos();
     }
 
     /// Whether the last rush began less than this time ago. It may have ended since.

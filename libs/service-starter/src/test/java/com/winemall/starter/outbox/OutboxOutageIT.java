@@ -127,38 +127,6 @@ class OutboxOutageIT {
     }
 
     @Test
-    void messages_wait_while_a_crowd_is_answered_but_only_for_its_head_start(@TempDir Path logs) {
-        var table = table(limits(100, 100));
-        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
-        try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
-            createTopic();
-            sender.start();
-            rush.observe(100, Duration.ofMinutes(1));
-
-            var ids =
-                    rush.answerFirst(
-                            100,
-                            () -> {
-                                var added = add(new Outbox(table, sender, rush), 1);
-                                // The first attempt may fail, because the broker has just started.
-                                await().atMost(TIMEOUT)
-                                        .until(() ->
-                                                rows() == 0 || lastErrors().contains("Exception"));
-                                assertThat(rush.hasHeadStart())
-                                        .as("at the first attempt to send")
-                                        .isFalse();
-                                return added;
-                            });
-
-            await().atMost(TIMEOUT)
-                    .ignoreException(MessagesNotSent.class)
-                    .until(() -> sender.sweep() == 1 || rows() == 0);
-            assertThat(idsOnTheTopic()).containsExactlyElementsOf(ids);
-            sender.stop();
-        }
-    }
-
-    @Test
     void messages_wait_during_a_kafka_outage(@TempDir Path logs) {
         var table = table(limits(100, 100));
         var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
