@@ -27,6 +27,7 @@ public final class FakeFeed {
         var heartbeat = Flux.interval(Duration.ofSeconds(5)).subscribe(_ -> send(out, List.of()));
         return in.receive()
                 .asString()
+                .flatMapIterable(message -> message.lines().toList())
                 .map(JSON::readTree)
                 .doOnNext(request -> {
                     request.path("subscribe")

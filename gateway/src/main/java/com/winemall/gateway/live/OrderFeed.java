@@ -10,8 +10,6 @@ import com.winemall.gateway.routing.UpstreamService;
 import com.winemall.settings.ServiceKeys;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.netty.channel.Channel;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +49,7 @@ class OrderFeed {
     private final HttpClient http;
     private final JsonMapper json;
     private final Duration handshakeTimeout;
-    private volatile @Nullable Channel channel;
+    private volatile @Nullable FeedRequests requests;
     private Disposable running = Disposables.disposed();
 
     OrderFeed(
@@ -65,7 +63,7 @@ class OrderFeed {
         this.http = http.headers(sent -> sent.set(ServiceKeys.HEADER, keys.sent()));
         this.json = json;
         this.handshakeTimeout = settings.timeout(TimeoutProfile.LIVE);
-        Gauge.builder("winemall.live.feed.connected", () -> channel == null ? 0 : 1)
+        Gauge.builder("winemall.live.feed.connected", () -> requests == null ? 0 : 1)
                 .description("Whether this gateway gets the changes of orders from order-service")
                 .register(meters);
     }
@@ -95,14 +93,10 @@ class OrderFeed {
         send(Map.of("unsubscribe", customer));
     }
 
-    /// The write is always queued as a task. A direct write on the event loop would overtake the
-    /// writes that other threads have queued.
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
     private void send(Map<String, String> request) {
-        var open = channel;
+        var open = requests;
         if (open != null) {
-            var text = json.writeValueAsString(request);
-            open.eventLoop().execute(() -> open.writeAndFlush(new TextWebSocketFrame(text)));
+            open.add(json.writeValueAsString(request));
         }
     }
 
@@ -134,8 +128,10 @@ class OrderFeed {
 
     private Mono<Void> receive(Connection connection, Listener listener) {
         log.info("live feed connected");
-        channel = connection.channel();
+        var opened = new FeedRequests(connection.channel());
+        requests = opened;
         listener.connected();
+        opened.flush();
         return ((WebsocketInbound) connection)
                 .aggregateFrames(MESSAGE_BYTES_MAX)
                 .receive()
@@ -149,7 +145,7 @@ class OrderFeed {
                                 .log("live feed broke; reconnecting"))
                 .doOnComplete(() -> log.info("live feed closed; reconnecting"))
                 .doFinally(_ -> {
-                    channel = null;
+                    requests = null;
                     connection.dispose();
                 })
                 .then();

@@ -2,7 +2,8 @@ package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.web.Caller;
-import com.winemall.tokens.TokenDecoder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
 
     private static final String FEED = "feed";
     private static final String RECEIVED = "received";
-    private static final int REQUEST_LENGTH_MAX = TokenDecoder.LENGTH_MAX + 100;
+    private static final int MESSAGE_LENGTH_MAX = 64 * 1024;
 
     private final Feeds feeds;
     private final JwtDecoder tokens;
@@ -72,27 +73,34 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
                 (StringBuilder)
                         socket.getAttributes()
                                 .computeIfAbsent(
-                                        RECEIVED, _ -> new StringBuilder(REQUEST_LENGTH_MAX));
-        if (received.length() <= REQUEST_LENGTH_MAX) {
+                                        RECEIVED, _ -> new StringBuilder(MESSAGE_LENGTH_MAX));
+        if (received.length() <= MESSAGE_LENGTH_MAX) {
             received.append(part.getPayload());
         }
         if (!part.isLast()) {
             return;
         }
-        if (received.length() > REQUEST_LENGTH_MAX) {
-            log.warn("request on the live feed refused: it is too long");
+        if (received.length() > MESSAGE_LENGTH_MAX) {
+            log.warn("message on the live feed refused: it is too long");
         } else {
-            handleAlone(feedOf(socket), received.toString());
+            handleAll(feedOf(socket), received.toString());
         }
         received.setLength(0);
+    }
+
+    /// Each line of a message is a request. The orders of all new subscribers are read together.
+    private void handleAll(Feed feed, String message) {
+        List<CustomerId> subscribed = new ArrayList<>();
+        message.lines().forEach(line -> handleAlone(feed, line, subscribed));
+        feeds.sendCurrentOrders(subscribed);
     }
 
     /// A request fails alone. Only if the keys for verifying tokens cannot be fetched, which
     /// concerns all customers, does the exception close the connection. The gateway then
     /// reconnects, and subscribes all its customers again.
-    private void handleAlone(Feed feed, String text) {
+    private void handleAlone(Feed feed, String text, List<CustomerId> subscribed) {
         try {
-            handle(feed, json.readValue(text, Request.class));
+            handle(feed, json.readValue(text, Request.class), subscribed);
         } catch (BadJwtException _) {
             log.info("subscription refused: the access token is expired or invalid");
         } catch (JwtException keysUnavailable) {
@@ -105,13 +113,15 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
         }
     }
 
-    private void handle(Feed feed, Request request) {
+    private void handle(Feed feed, Request request, List<CustomerId> subscribed) {
         if (request.unsubscribe() != null) {
             feed.unsubscribe(request.unsubscribe());
         }
         if (request.subscribe() != null) {
             var jwt = tokens.decode(request.subscribe());
-            feeds.subscribe(feed, Caller.of(jwt).id(), Objects.requireNonNull(jwt.getExpiresAt()));
+            var customer = Caller.of(jwt).id();
+            feed.subscribe(customer, Objects.requireNonNull(jwt.getExpiresAt()));
+            subscribed.add(customer);
         }
     }
 

@@ -9,7 +9,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -54,12 +53,9 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
         feed.close();
     }
 
-    /// Sends the customer's current orders, and then each change.
-    ///
-    /// @param until expiry of the customer's access token
-    void subscribe(Feed feed, CustomerId customer, Instant until) {
-        feed.subscribe(customer, until);
-        reader.requestAll(List.of(customer));
+    /// @param customers have just been subscribed
+    void sendCurrentOrders(List<CustomerId> customers) {
+        reader.requestAll(customers);
     }
 
     void send(CustomerUpdate update) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ final class OrderReader extends Worker {
     private final Feeds feeds;
 
     /// Orders that have changed, and customers whose current orders are wanted.
-    private final BlockingQueue<Id<?>> requests = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Id<?>> requests = new LinkedBlockingDeque<>();
 
     /// Each id is in the queue at most once, however often a customer's pages connect.
     private final Set<Id<?>> queued = ConcurrentHashMap.newKeySet();
@@ -63,7 +63,8 @@ final class OrderReader extends Worker {
 
     /// Requests the current orders of these customers.
     void requestAll(Collection<CustomerId> customers) {
-        customers.forEach(this::enqueue);
+        // They are added at once, so that the reader does not begin with the first one alone.
+        requests.addAll(customers.stream().filter(queued::add).toList());
     }
 
     private void enqueue(Id<?> id) {

@@ -16,6 +16,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -73,8 +75,10 @@ public final class GatewayFeed implements AutoCloseable {
                         && frame.get("status").asString().equals(status));
     }
 
-    void say(String request, String value) {
-        socket.sendText(JSON.writeValueAsString(Map.of(request, value)), true).join();
+    /// Sends one message with a request for each value.
+    void say(String request, String... values) {
+        var lines = Stream.of(values).map(it -> JSON.writeValueAsString(Map.of(request, it)));
+        socket.sendText(lines.collect(Collectors.joining("\n")), true).join();
     }
 
     /// The code it was closed with; 1006 without a close frame.

@@ -78,11 +78,21 @@ class LiveIT {
 
     @Test
     void a_bad_request_fails_alone() {
-        var feed = open(port, "x".repeat(10_000));
+        var feed = open(port, "x".repeat(100_000));
         feed.say("unsubscribe", "not-an-id");
 
         assertGetsNoOrderOfTheCustomer(feed);
         assertThat(feed.isOpen()).isTrue();
+    }
+
+    @Test
+    void a_bad_token_does_not_affect_the_other_subscriptions_of_its_message() {
+        var order = shop.accepted();
+        var feed = open(port, shop.newCustomer().token());
+
+        feed.say("subscribe", shop.newCustomer().token(), "x".repeat(10_000), token);
+
+        feed.awaitFrame("order", order, "NOTPAYED");
     }
 
     @Test
