@@ -1,10 +1,9 @@
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
 import { milliseconds } from "../../common/format";
-import { get, getText, isLoggedIn } from "../../common/session";
-import { useLoaded } from "../../common/useLoaded";
+import { get, getText, isLoggedIn, Refused } from "../../common/session";
 import { Failure } from "../../common/Failure";
 import { useAction } from "../../common/useAction";
 import { verifyPlace, type Verdict } from "./verifyPlace";
@@ -12,16 +11,18 @@ import { announcedHash } from "./lottery";
 
 /** Verifies a receipt against the published admission log, in the browser and not on the shop's server. */
 export function ReceiptCheck({ event }: { event: SaleEvent }) {
-  const entry = useLoaded(
-    isLoggedIn() ? apiPath("/api/events/{id}/entries/me", { id: event.id }) : undefined,
-  );
-  const lot = useLoaded(
-    entry.problem && apiPath("/api/events/{id}/lots/me", { id: event.id }),
-  ).data;
-  const mine = entry.data?.outcome === "ADMITTED" ? entry.data : lot;
+  const field = useRef<HTMLInputElement>(null);
+  const filling = useAction();
   const [verdict, setVerdict] = useState<Verdict>();
   const { isBusy, problem, run } = useAction();
   const text = releaseTexts.receipt;
+
+  // The receipt is fetched only on a click, because a whole crowd sees the release close.
+  const fill = () =>
+    void filling.run(async () => {
+      const receipt = await ownReceipt(event.id);
+      if (field.current) field.current.value = receipt;
+    });
 
   const check = (submit: SubmitEvent) => {
     submit.preventDefault();
@@ -54,13 +55,25 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
             autocomplete="off"
             spellcheck={false}
             required
-            defaultValue={mine?.receipt ?? ""}
+            ref={field}
           />
         </div>
         <button class="button primary" aria-disabled={isBusy}>
           {text.check}
         </button>
       </form>
+      {isLoggedIn() && (
+        <p>
+          <button class="link" type="button" aria-disabled={filling.isBusy} onClick={fill}>
+            {text.fill}
+          </button>
+        </p>
+      )}
+      {filling.problem?.status === 404 ? (
+        <p role="alert">{text.none}</p>
+      ) : (
+        <Failure of={filling.problem} />
+      )}
       <Failure of={problem} />
       <div role="status">{verdict && <Result of={verdict} />}</div>
       <p class="row">
@@ -76,6 +89,17 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
       </p>
     </section>
   );
+}
+
+/** Fetches the receipt of the customer's admission, or else that of the lot. */
+async function ownReceipt(id: string) {
+  try {
+    const entry = await get(apiPath("/api/events/{id}/entries/me", { id }));
+    if (entry.outcome === "ADMITTED" && entry.receipt) return entry.receipt;
+  } catch (error) {
+    if (!(error instanceof Refused) || error.problem.status !== 404) throw error;
+  }
+  return (await get(apiPath("/api/events/{id}/lots/me", { id }))).receipt;
 }
 
 function Result({ of: verdict }: { of: Verdict }) {

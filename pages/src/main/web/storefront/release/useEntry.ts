@@ -24,10 +24,9 @@ export type Wanted = { quantity: number; acceptsFewer: boolean };
 /** The customer's entry in a sale event, and the function that enters. */
 export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
   const path = apiPath("/api/events/{id}/entries", { id: event.id });
+  const ownPath = apiPath("/api/events/{id}/entries/me", { id: event.id });
   const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(event.id));
-  const before = useLoaded(
-    isBack ? apiPath("/api/events/{id}/entries/me", { id: event.id }) : undefined,
-  );
+  const before = useLoaded(isBack ? ownPath : undefined);
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
   const { isBusy, problem, run } = useAction();
@@ -53,7 +52,7 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
 
   const find = async () => {
     try {
-      setEntered(await call("GET", apiPath("/api/events/{id}/entries/me", { id: event.id })));
+      setEntered(await call("GET", ownPath));
     } catch (error) {
       if (!(error instanceof Refused) || error.problem.code !== "ENTRY_NOT_FOUND") throw error;
       setEntered(null);
@@ -72,9 +71,7 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
           const code = error instanceof Refused ? error.problem.code : undefined;
           if (code === "ALREADY_ENTERED" && !bought) {
             setBack(true);
-            return setEntered(
-              await call("GET", apiPath("/api/events/{id}/entries/me", { id: event.id })),
-            );
+            return setEntered(await call("GET", ownPath));
           }
           const openings = [event, ...(event.tiers ?? [])].map((it) =>
             Date.parse("opensAt" in it ? it.opensAt : it.startsAt),
@@ -112,6 +109,9 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
     if (change ? change.id === event.id : entry?.outcome === "WAITING") {
       if (change?.status === "WAITING" && change.position) {
         setEntered({ outcome: "WAITING", position: change.position });
+      } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !bought) {
+        // The whole queue leaves when the release closes, and there is no entry to ask for.
+        setEntered(null);
       } else {
         void run(find);
       }

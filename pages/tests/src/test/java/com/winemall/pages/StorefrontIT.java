@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -340,8 +341,13 @@ class StorefrontIT {
     @Test
     void a_customer_who_lost_checks_the_lot_against_the_published_list(Page page) {
         logIn(page);
+        List<String> asked = new ArrayList<>();
+        page.onRequest(request -> asked.add(request.url()));
         page.navigate(address + "/events/closed");
+        assertThat(page.getByLabel("Receipt")).isEmpty();
+        button(page, "Fill in my receipt").click();
         assertThat(page.getByLabel("Receipt")).not().isEmpty();
+        assertThat(asked).filteredOn(it -> it.endsWith("/entries/me")).hasSize(1);
 
         button(page, "Check").click();
         assertThat(page.getByText("Correct. Your lot came 2nd of the 3 in its draw.")).isVisible();
