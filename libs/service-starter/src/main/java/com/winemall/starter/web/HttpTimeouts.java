@@ -2,6 +2,7 @@ package com.winemall.starter.web;
 
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.concurrent.Executors;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 
@@ -18,7 +19,9 @@ public record HttpTimeouts(Duration connect, Duration read) {
                         HttpClient.newBuilder()
                                 .version(HttpClient.Version.HTTP_1_1)
                                 .connectTimeout(connect)
-                                .build());
+                                .build(),
+                        // Spring would otherwise start a platform thread for each request's body.
+                        Executors.newVirtualThreadPerTaskExecutor());
         requests.setReadTimeout(read);
         return requests;
     }
