@@ -14825,6 +14825,8 @@ components:
     Start:
       type: object
       properties:
+        fulfilment:
+          $ref: "#/components/schemas/NewFulfilment"
         termsVersion:
           type: string
           maxLength: 40

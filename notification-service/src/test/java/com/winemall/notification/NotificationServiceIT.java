@@ -1225,6 +1225,7 @@ class NotificationServiceIT {
                 170_000,
                 false,
                 DUE,
+                null,
                 null);
     }
 

@@ -47,7 +47,18 @@ public final class Saga implements AutoCloseable {
         long total = subtotal - discount + deliveryCost;
         var due = Instant.now().plus(window).truncatedTo(ChronoUnit.MICROS);
         return new OrderCompleted(
-                order, 3, ANY_CUSTOMER, lines, null, subtotal, discount, total, false, due, null);
+                order,
+                3,
+                ANY_CUSTOMER,
+                lines,
+                null,
+                subtotal,
+                discount,
+                total,
+                false,
+                due,
+                null,
+                null);
     }
 
     public void send(OrderOutcome outcome) {

@@ -48,7 +48,7 @@ class Routes {
     @Bean
     RouteLocator routeLocator() {
         add(ORDER_ORCHESTRATOR, ORDINARY, "/api/orders/*/timeline");
-        add(ORDER_SERVICE, CHECKOUT, "/api/orders/*/fulfilment", "/api/orders/*/payment-sessions");
+        add(ORDER_SERVICE, CHECKOUT, "/api/orders/*/payment-sessions");
         add(
                 ORDER_SERVICE,
                 PAYMENT,

@@ -10,8 +10,8 @@ public enum TimeoutProfile {
     /// Like [#CREDENTIALS], for the calls that hash a password. That is slow on purpose, so they
     /// wait in a queue of their own.
     HASHING,
-    /// The steps before the provider's page. The last winners of a release must not wait for these
-    /// behind the requests of those who are already back from that page.
+    /// Asks the payment provider for its page. The last winners of a release must not wait for this
+    /// behind the payments of those who are already back from that page.
     CHECKOUT,
 
     /// Waits for the payment provider and for the stock to be committed.

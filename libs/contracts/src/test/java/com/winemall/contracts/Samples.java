@@ -230,6 +230,7 @@ final class Samples {
                         null,
                         null,
                         "Asia/Seoul"));
+        add(Topics.ORDER_EVENTS, new OrderEvent.PaymentPageOpened(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentAuthorized(ORDER, 4, AT));
         add(
@@ -452,6 +453,7 @@ final class Samples {
                         939_000,
                         false,
                         LATER,
+                        null,
                         null));
         add(
                 Topics.ORDER_OUTCOMES,
@@ -467,6 +469,7 @@ final class Samples {
                         989_000,
                         true,
                         LATER,
+                        null,
                         null));
         add(
                 Topics.ORDER_OUTCOMES,
@@ -778,7 +781,8 @@ final class Samples {
                         939_000,
                         false,
                         LATER,
-                        300_000L));
+                        300_000L,
+                        EVENT));
         add(
                 Topics.ORDER_EVENTS,
                 "repriced",

@@ -33,9 +33,33 @@ public record Mail(
 
     /// A mail is sent from `dueAt` until `expiresAt`, unless it is [withdrawn][Mails#settle]
     /// before.
-    public record Schedule(Instant dueAt, Instant expiresAt) {
+    ///
+    /// @param expiresAt absent if the mail never expires
+    public record Schedule(Instant dueAt, @Nullable Instant expiresAt) {
 
         private static final Duration LONG_LEAD = Duration.ofHours(3);
+
+        /// Within this time most winners of a sale have gone on to the payment provider.
+        private static final Duration CHECKOUT = Duration.ofSeconds(30);
+
+        /// Within this time most customers are back from the provider's page.
+        private static final Duration AT_PROVIDER = Duration.ofMinutes(2);
+
+        /// Schedules the request to pay for a winner who is still on the page of the sale.
+        public static Schedule afterCheckout(Instant now, Instant deadline) {
+            return new Schedule(after(CHECKOUT, now, deadline), null);
+        }
+
+        /// Returns when a customer who went to the provider's page counts as having walked away.
+        static Instant afterProvider(Instant openedAt, Instant deadline) {
+            return after(AT_PROVIDER, openedAt, deadline);
+        }
+
+        /// The customer keeps at least half of the time that was left.
+        private static Instant after(Duration wait, Instant from, Instant deadline) {
+            var half = Duration.between(from, deadline).dividedBy(2);
+            return from.plus(wait.compareTo(half) < 0 ? wait : half);
+        }
 
         /// Schedules a payment reminder. A customer who has many hours to pay is reminded hours
         /// before the deadline, and in the daytime.

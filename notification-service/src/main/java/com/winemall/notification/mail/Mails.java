@@ -6,6 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.FreshIds;
@@ -30,6 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// times come from the database's clock, which all instances share.
 @Repository
 public class Mails {
+
+    /// The kinds that say "Please complete your payment", as an SQL list.
+    public static final String REQUESTS_TO_PAY = "'ORDER_ACCEPTED', 'RESERVATION_SERVED'";
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
@@ -66,7 +70,7 @@ public class Mails {
                                wanted.told_version, wanted.customer_id, wanted.address,
                                wanted.language,
                                case when c.has_left then %s else wanted.facts end,
-                               case when wanted.expires_at is not null
+                               case when (wanted.expires_at is not null or wanted.kind in (%s))
                                          and exists (select 1
                                                      from settled_cause s
                                                      where s.cause = wanted.cause)
@@ -114,7 +118,7 @@ public class Mails {
                         on conflict on constraint mail_once_for_cause_and_addressee do nothing
                         returning id
                         """
-                                .formatted(MailRetention.IMPERSONAL_FACTS))
+                                .formatted(MailRetention.IMPERSONAL_FACTS, REQUESTS_TO_PAY))
                 .param("ids", texts(mails, Mail::id))
                 .param("kinds", texts(mails, Mail::kind))
                 .param("causes", texts(mails, Mail::cause))
@@ -134,9 +138,9 @@ public class Mails {
                 .set();
     }
 
-    /// Withdraws the scheduled mails about these causes, such as the payment reminders of paid
-    /// orders. The causes are stored: a mail about one of them that is written later is withdrawn,
-    /// too, since the messages arrive over two topics in any order.
+    /// Withdraws the reminders and the requests to pay about these causes, such as paid orders. The
+    /// causes are stored: a mail about one of them that is written later is withdrawn, too, since
+    /// the messages arrive over two topics in any order.
     ///
     /// @return how many were withdrawn
     public int settle(Set<String> causes) {
@@ -154,11 +158,37 @@ public class Mails {
                         update mail
                         set status = 'WITHDRAWN', claim = null
                         where cause = any(:causes::text[])
-                          and expires_at is not null
+                          and (expires_at is not null or kind in (%s) and sent_count = 0)
                           and handed_at is null
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
-                        """)
+                        """
+                                .formatted(REQUESTS_TO_PAY))
                 .param("causes", texts(causes, cause -> cause))
+                .update();
+    }
+
+    /// Holds back the unsent requests to pay while their customers are on the provider's page.
+    public void postponeRequestsToPay(List<PaymentPageOpened> payments) {
+        if (payments.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        update mail
+                        set due_at = paying.until, asked_at = paying.until
+                        from unnest(:orders::text[], :times::timestamptz[]) as paying (order_id, until)
+                        where cause = paying.order_id and kind in (%s)
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING') and due_at < paying.until
+                        """
+                                .formatted(REQUESTS_TO_PAY))
+                .param("orders", texts(payments, PaymentPageOpened::orderId))
+                .param(
+                        "times",
+                        texts(
+                                payments,
+                                it ->
+                                        Mail.Schedule.afterProvider(
+                                                it.openedAt(), it.paymentDueAt())))
                 .update();
     }
 
@@ -421,7 +451,7 @@ public class Mails {
     }
 
     private static @Nullable String[] ofSchedule(
-            Collection<Mail> mails, Function<Mail.Schedule, Instant> column) {
+            Collection<Mail> mails, Function<Mail.Schedule, @Nullable Instant> column) {
         return texts(mails, mail -> mail.schedule() == null ? null : column.apply(mail.schedule()));
     }
 

@@ -110,6 +110,7 @@ final class OrderMails {
                             new FulfilmentMail.OrderCollected(it.orderId(), it.collectedAt()));
             case OrderEvent.OrderPlaced _,
                     OrderEvent.PaymentExtended _,
+                    OrderEvent.PaymentPageOpened _,
                     OrderEvent.PaymentAuthorized _,
                     OrderEvent.PaymentTimedOut _,
                     OrderEvent.OrderCancelRequested _,
@@ -186,8 +187,8 @@ final class OrderMails {
         return event.orderId() + "/pickup";
     }
 
-    /// Whether a payment reminder is pointless after this event. An authorised payment needs
-    /// nothing more from the customer.
+    /// Whether the request to pay and its reminder are pointless after this event. An authorised
+    /// payment needs nothing more from the customer.
     static boolean endsReminder(OrderEvent event) {
         return switch (event) {
             case OrderEvent.PaymentAuthorized _,
@@ -210,6 +211,7 @@ final class OrderMails {
                     true;
             case OrderEvent.OrderPlaced _,
                     OrderEvent.PaymentExtended _,
+                    OrderEvent.PaymentPageOpened _,
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,

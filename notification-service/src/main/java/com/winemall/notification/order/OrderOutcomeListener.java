@@ -2,6 +2,7 @@ package com.winemall.notification.order;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -19,6 +20,7 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.notification.restock.RestockNotices;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +78,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
                             content instanceof OrderMail.OrderAccepted it
                                     ? it.writtenAt(clock.instant())
                                     : content,
-                            null);
+                            scheduleOf(outcome));
             wanted.add(mail);
             if (outcome instanceof OrderCompleted completed) {
                 accepted.put(mail.id(), completed.orderId());
@@ -105,6 +107,17 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         notices.outOfStock(outOfStock.values());
         notices.ordered(only(OrderCompleted.class, outcomes), Set.copyOf(accepted.values()));
         mails.settle(settled);
+    }
+
+    /// A winner with only minutes to pay is on the page, and is asked to pay only after walking
+    /// away. All other mails are due at once.
+    private Mail.@Nullable Schedule scheduleOf(OrderOutcome outcome) {
+        var now = clock.instant();
+        return outcome instanceof OrderCompleted it
+                        && it.saleId() != null
+                        && !QuietHours.isLong(Duration.between(now, it.paymentDueAt()))
+                ? Mail.Schedule.afterCheckout(now, it.paymentDueAt())
+                : null;
     }
 
     /// The deadlines of orders that were not paid or not collected in time, from an outcome of the

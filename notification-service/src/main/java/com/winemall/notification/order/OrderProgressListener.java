@@ -1,6 +1,7 @@
 package com.winemall.notification.order;
 
 import com.winemall.audit.order.RestatedEvent;
+import com.winemall.contracts.Message;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.mail.Addressee;
@@ -10,9 +11,7 @@ import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,14 +25,10 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     private static final String SOURCE = "order-service";
 
-    /// Within this time most winners of a release have gone on to the payment provider.
-    private static final Duration CHECKOUT = Duration.ofSeconds(30);
-
     private final Mails mails;
     private final MailSettings settings;
     private final CurrentSettings shop;
     private final NewOrderRecipients recipients;
-    private final Rush rush;
     private final Clock clock;
 
     OrderProgressListener(
@@ -41,7 +36,6 @@ class OrderProgressListener extends MailListener<OrderEvent> {
             MailSettings settings,
             CurrentSettings shop,
             NewOrderRecipients recipients,
-            Rush rush,
             Clock clock,
             MailRetention retention) {
         super(Topics.ORDER_EVENTS, "orders", retention);
@@ -49,18 +43,16 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         this.shop = shop;
         this.settings = settings;
         this.recipients = recipients;
-        this.rush = rush;
         this.clock = clock;
     }
 
     @Override
+    public boolean listensFor(Class<? extends Message> type) {
+        return type != OrderEvent.OrderPlaced.class;
+    }
+
+    @Override
     protected void handle(List<OrderEvent> events) {
-        // The winners of a release can pay sooner if no mails are sent meanwhile.
-        rush.observe(
-                only(OrderEvent.OrderPlaced.class, events).stream()
-                        .filter(it -> it.saleId() != null)
-                        .count(),
-                CHECKOUT);
         mails.settle(
                 events.stream()
                         .flatMap(OrderProgressListener::settled)
@@ -74,6 +66,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                         .flatMap(this::mails),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
+        mails.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
         mails.extendPayments(only(OrderEvent.PaymentExtended.class, events));
         mails.extendPickups(
                 only(OrderEvent.OrderReady.class, events).stream()

@@ -126,7 +126,8 @@ class MailClaims {
                                    c.unconfirmed,
                                    case when c.has_left then 'RECIPIENT_LEFT'
                                         when m.expires_at <= now()
-                                             or m.expires_at is not null
+                                             or (m.expires_at is not null
+                                                 or m.kind in (%4$s) and m.sent_count = 0)
                                                 and exists (select 1
                                                             from settled_cause s
                                                             where s.cause = m.cause)
@@ -186,7 +187,8 @@ class MailClaims {
                                 .formatted(
                                         LATER_OUTDATES_EARLIER,
                                         MailPriority.RANKS,
-                                        MailRetention.WITHOUT_ADDRESS))
+                                        MailRetention.WITHOUT_ADDRESS,
+                                        Mails.REQUESTS_TO_PAY))
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
                 .param("max", max)

@@ -6,7 +6,6 @@ import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.sending.MailClaims.Attempt;
 import com.winemall.starter.commit.GroupCommit;
-import com.winemall.starter.outbox.Rush;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,12 +34,6 @@ class MailSender extends LeasedCalls<ClaimedMail> {
 
     static final int CALLS_MAX = 256;
 
-    /// Only so many mails are under way while the winners of a release pay. The mails that waited
-    /// for the end of the rush would otherwise all start together, and delay the payments (ADR 51).
-    static final int CALLS_MAX_WHILE_WINNERS_PAY = 16;
-
-    private static final Duration WINNERS_PAY_WITHIN = Duration.ofMinutes(2);
-
     private static final Logger log = LoggerFactory.getLogger(MailSender.class);
 
     /// Calls start at multiples of this, so that several share a commit.
@@ -55,7 +48,6 @@ class MailSender extends LeasedCalls<ClaimedMail> {
     private final MailMetrics metrics;
     private final Backoff backoff;
     private final RetryTemplate retries;
-    private final Rush rush;
 
     MailSender(
             MailClaims mails,
@@ -67,8 +59,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
             MailSettings settings,
             MailMetrics metrics,
             Clock clock,
-            Backoff backoff,
-            Rush rush) {
+            Backoff backoff) {
         super("mails", CALLS_MAX, settings.lease(), clock);
         this.mails = mails;
         this.writer = writer;
@@ -78,7 +69,6 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         this.results = results;
         this.metrics = metrics;
         this.backoff = backoff;
-        this.rush = rush;
         this.retries =
                 new RetryTemplate(
                         RetryPolicy.builder()
@@ -90,14 +80,9 @@ class MailSender extends LeasedCalls<ClaimedMail> {
                                 .build());
     }
 
-    /// Claims no mails during a rush, so that the sagas can run first, and only few after it. The
-    /// waiting mails keep their order.
     @Override
     protected List<ClaimedMail> lease(Instant now, Instant until, int max) {
-        int underWay = CALLS_MAX - max;
-        int free =
-                rush.beganWithin(WINNERS_PAY_WITHIN) ? CALLS_MAX_WHILE_WINNERS_PAY - underWay : max;
-        return rush.isOn() || free <= 0 ? List.of() : mails.claim(free);
+        return mails.claim(max);
     }
 
     @Override

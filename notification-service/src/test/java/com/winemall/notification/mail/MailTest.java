@@ -20,6 +20,19 @@ class MailTest {
         assertThat(schedule).contains(new Mail.Schedule(at(reminder), at(deadline)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"300, 30, 120", "100, 30, 50", "20, 10, 10"})
+    void a_customer_who_walks_away_is_asked_to_pay_while_half_of_the_time_is_left(
+            int left, int afterCheckout, int afterProvider) {
+        var now = at("02T15:00");
+        var deadline = now.plusSeconds(left);
+
+        assertThat(Mail.Schedule.afterCheckout(now, deadline).dueAt())
+                .isEqualTo(now.plusSeconds(afterCheckout));
+        assertThat(Mail.Schedule.afterProvider(now, deadline))
+                .isEqualTo(now.plusSeconds(afterProvider));
+    }
+
     private static Instant at(String dayAndTime) {
         return Instant.parse("2026-03-" + dayAndTime + ":00Z");
     }

@@ -79,6 +79,7 @@ class OrderMailsTest {
                         170_000,
                         false,
                         NOW,
+                        null,
                         null);
 
         assertThat(OrderMails.contentOf(completed, null))
@@ -152,6 +153,7 @@ class OrderMailsTest {
                         180_000,
                         true,
                         NOW,
+                        null,
                         null);
 
         assertThat(OrderMails.contentOf(completed, null))

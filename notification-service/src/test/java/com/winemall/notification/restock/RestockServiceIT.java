@@ -13,6 +13,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
@@ -56,6 +57,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -704,6 +706,31 @@ class RestockServiceIT {
         assertThat(SES.mailsTo(address(jane)).getFirst().subject()).contains("It is your turn");
     }
 
+    @Test
+    void a_winner_who_goes_on_to_pay_is_not_asked_to() {
+        register(jane, "en");
+        var order = newOrder();
+        var now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        OUTCOMES.send(won(order, now.plusSeconds(300)));
+        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 1);
+
+        ORDERS.send(new OrderEvent.PaymentPageOpened(order, 3, now, now.plusSeconds(300)));
+        await().until(() -> requestToPayDueAt(order).equals(now.plusSeconds(120)));
+        ORDERS.send(new PaymentAuthorized(order, 5, now));
+
+        await().until(() -> statusOf(jane, "ORDER_ACCEPTED").equals("WITHDRAWN"));
+    }
+
+    @Test
+    void a_winner_who_walks_away_or_has_a_day_to_pay_is_asked_to_pay() {
+        register(jane, "en");
+
+        OUTCOMES.send(won(newOrder(), Instant.now().plusSeconds(2)));
+        OUTCOMES.send(won(newOrder(), Instant.now().plus(Duration.ofDays(1))));
+
+        awaitMails(jane, "ORDER_ACCEPTED", 2);
+    }
+
     // Reminders.
 
     @Test
@@ -775,6 +802,7 @@ class RestockServiceIT {
             OUTCOMES.send(completed(order, dueAt, false));
         }
         await().until(() -> mails(jane, "PAYMENT_REMINDER") == 4);
+        awaitMails(jane, "ORDER_ACCEPTED", 4);
 
         ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), purchase(2, 170_000)));
         ORDERS.send(new PaymentAuthorized(authorized, 4, Instant.now()));
@@ -796,7 +824,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void there_is_no_reminder_if_the_payment_arrives_before_the_order() {
+    void there_is_no_request_to_pay_or_reminder_if_the_payment_arrives_before_the_order() {
         register(jane, "en");
         var paid = newOrder();
         var authorized = newOrder();
@@ -814,7 +842,12 @@ class RestockServiceIT {
         OUTCOMES.send(completed(authorized, dueAt, false));
 
         await().until(() -> withdrawn(jane) == 2);
-        awaitMails(jane, "ORDER_ACCEPTED", 2);
+        assertThat(
+                        count(
+                                "select count(*) from mail where customer_id = :id and kind = :kind and status = 'WITHDRAWN'",
+                                jane.value(),
+                                "ORDER_ACCEPTED"))
+                .isEqualTo(2);
     }
 
     @Test
@@ -880,7 +913,24 @@ class RestockServiceIT {
         return new OrderCanceled(order, 9, jane, reason, List.of(), null, null, Instant.now());
     }
 
+    private Instant requestToPayDueAt(OrderId order) {
+        return jdbc.sql("select due_at from mail where cause = :order and kind = 'ORDER_ACCEPTED'")
+                .param("order", order.toString())
+                .query(OffsetDateTime.class)
+                .single()
+                .toInstant();
+    }
+
+    private OrderCompleted won(OrderId order, Instant dueAt) {
+        return completed(order, dueAt, false, new SaleId(new UUID(0, 1)));
+    }
+
     private OrderCompleted completed(OrderId order, Instant dueAt, boolean fromQueue) {
+        return completed(order, dueAt, fromQueue, null);
+    }
+
+    private OrderCompleted completed(
+            OrderId order, Instant dueAt, boolean fromQueue, @Nullable SaleId sale) {
         return new OrderCompleted(
                 order,
                 2,
@@ -892,7 +942,8 @@ class RestockServiceIT {
                 170_000,
                 fromQueue,
                 dueAt,
-                null);
+                null,
+                sale);
     }
 
     private RestTestClient.BodyContentSpec get(String uri) {

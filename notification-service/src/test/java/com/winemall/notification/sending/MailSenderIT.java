@@ -77,42 +77,6 @@ class MailSenderIT {
     }
 
     @Test
-    void mails_wait_while_a_crowd_is_served() {
-        try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
-            sender.rush.observe(100, Duration.ofSeconds(1));
-            database.write(mails(1));
-
-            await().atMost(Duration.ofSeconds(20)).until(() -> !gateway.received().isEmpty());
-
-            assertThat(sender.rush.isOn()).isFalse();
-        }
-    }
-
-    @Test
-    void few_mails_are_under_way_while_the_winners_of_a_release_pay() {
-        var gate = new CountDownLatch(1);
-        gateway.answer(_ -> {
-            open(gate);
-            return new SendResult.Sent("message");
-        });
-        try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
-            sender.rush.observe(100, Duration.ZERO);
-            database.write(mails(40));
-
-            try {
-                await().during(Duration.ofMillis(500))
-                        .until(() ->
-                                gateway.received().size()
-                                        == MailSender.CALLS_MAX_WHILE_WINNERS_PAY);
-            } finally {
-                gate.countDown();
-            }
-
-            await().until(() -> database.count(MailStatus.SENT) == 40);
-        }
-    }
-
-    @Test
     void instances_at_the_same_table_never_send_one_mail_twice() {
         var settings = settings(Map.of("per-second", "10000"));
         var other = new TestEmailGateway();

@@ -7,7 +7,6 @@ import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.sending.MailClaims.Attempt;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.commit.GroupCommit;
-import com.winemall.starter.outbox.Rush;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -30,7 +29,7 @@ final class TestSender implements AutoCloseable {
     }
 
     final MeterRegistry meters = new SimpleMeterRegistry();
-    final Rush rush = new Rush();
+
     final List<String> bounced = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedMail, Boolean> starts;
@@ -58,8 +57,7 @@ final class TestSender implements AutoCloseable {
                         settings,
                         metrics,
                         Clock.systemUTC(),
-                        new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4),
-                        rush);
+                        new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4));
         starts.start();
         results.start();
         sender.start();

@@ -20,6 +20,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
@@ -206,7 +207,7 @@ public final class Decider {
                     RefundFailed _,
                     PaymentDisputed _,
                     PaymentChargedBack _ -> {}
-            case OrderReduced _ ->
+            case OrderReduced _, PaymentPageOpened _ ->
                     throw new IllegalStateException(event + " does not change the saga");
             case OrderPlaced _ ->
                     throw new IllegalStateException(saga.orderId() + " was placed before");

@@ -132,7 +132,8 @@ public final class PlaceOrderSaga {
                 saga.total(),
                 saga.isServedFromQueue(),
                 Objects.requireNonNull(saga.paymentDueAt()),
-                saga.couponMinimum());
+                saga.couponMinimum(),
+                saga.order().saleId());
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

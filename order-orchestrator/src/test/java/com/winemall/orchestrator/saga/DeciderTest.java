@@ -138,6 +138,7 @@ class DeciderTest {
                                 60_000,
                                 false,
                                 NOON.plus(PAYMENT_WINDOW),
+                                null,
                                 null));
     }
 

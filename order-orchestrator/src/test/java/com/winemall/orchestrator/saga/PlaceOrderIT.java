@@ -106,6 +106,7 @@ class PlaceOrderIT {
                                 60_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
                                 null));
         assertThat(mall.commandIds(order))
                 .containsExactly(command(order, "check-stock", "forward").value());
@@ -141,6 +142,7 @@ class PlaceOrderIT {
                                 55_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
                                 null));
     }
 

@@ -274,10 +274,7 @@ class FulfilmentController {
                                         "The audit has found a fault in its records. An administrator has to repair or acknowledge the finding first";
                             },
                             Map.of("hold", hold));
-            case Outcome.TooCheap _ ->
-                    throw new ProblemException(
-                            OrderProblem.FULFILMENT_NOT_POSSIBLE,
-                            "Without the delivery cost, the amount is too small to charge. Cancel the order, and place it again");
+            case Outcome.TooCheap _ -> throw NewFulfilment.tooCheap();
             case Outcome.NotForPickup(var order) ->
                     throw new ProblemException(
                             OrderProblem.FULFILMENT_NOT_POSSIBLE,

@@ -4,6 +4,7 @@ import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import java.util.stream.Stream;
@@ -33,6 +34,24 @@ class PaymentSessionIT {
                 .isEqualTo("https://pay.test/?back=http://127.0.0.1:" + port + "/orders/" + order);
         assertThat(session.number("amount")).isEqualTo(TOTAL);
         assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
+    }
+
+    @Test
+    void the_same_request_can_choose_delivery() {
+        var order = shop.accepted();
+        var checkout =
+                """
+                {"fulfilment": {"type": "DELIVERY", "address": {
+                    "recipient": "%s", "phone": "010", "postalCode": "04524", "line1": "Seoul"}}}
+                """;
+
+        shop.customer.post(order, "payment-sessions", checkout.formatted("")).expect(400);
+        var session = shop.customer.post(order, "payment-sessions", checkout.formatted("Kim"));
+
+        session.expect(201);
+        assertThat(shop.get(order).has("fulfilment")).isTrue();
+        assertThat(session.number("amount")).isEqualTo(shop.get(order).number("total"));
+        shop.saga.await(order, OrderEvent.PaymentPageOpened.class);
     }
 
     @Test

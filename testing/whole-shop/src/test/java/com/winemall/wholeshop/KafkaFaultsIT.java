@@ -465,13 +465,20 @@ class KafkaFaultsIT {
                 customer.id());
     }
 
-    /// Checks that the customer has exactly these mails, and that they have arrived.
+    /// Checks that the customer has exactly these mails, and that they have arrived. Only a request
+    /// to pay may have been withdrawn, because the payment came first.
     private static void assertTold(Customer customer, String... kinds) {
         eventually(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> {
                     assertThat(mailsOf(customer)).containsExactlyInAnyOrder(kinds);
-                    assertThat(MAILBOX.to(customer.email())).hasSize(kinds.length);
+                    var withdrawn =
+                            MallDatabases.run(
+                                    "notifications",
+                                    "select id from mail where customer_id = '%s' and kind = 'ORDER_ACCEPTED' and status = 'WITHDRAWN'",
+                                    customer.id());
+                    assertThat(MAILBOX.to(customer.email()))
+                            .hasSize(kinds.length - withdrawn.size());
                 });
     }
 

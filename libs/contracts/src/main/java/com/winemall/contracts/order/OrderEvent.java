@@ -71,6 +71,14 @@ public sealed interface OrderEvent extends Message {
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
 
+    /// The customer has gone to the payment provider's page. The order keeps its status and its
+    /// version, and the saga does not read this event.
+    ///
+    /// @param paymentDueAt end of the payment window
+    @WireName("PaymentPageOpened")
+    record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)
+            implements OrderEvent {}
+
     /// The payment provider authorised the payment. It is captured after the stock is committed.
     @WireName("PaymentAuthorized")
     record PaymentAuthorized(OrderId orderId, long version, Instant authorizedAt)

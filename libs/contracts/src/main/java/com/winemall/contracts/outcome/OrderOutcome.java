@@ -9,6 +9,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
@@ -40,6 +41,7 @@ public sealed interface OrderOutcome extends Message {
     /// @param paymentDueAt end of the payment window
     /// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units; absent
     ///   if there is none
+    /// @param saleId the release or allocation that the order comes from; absent for the shelf
     @WireName("OrderCompleted")
     record OrderCompleted(
             OrderId orderId,
@@ -52,7 +54,8 @@ public sealed interface OrderOutcome extends Message {
             long total,
             boolean servedFromQueue,
             Instant paymentDueAt,
-            @Nullable Long couponMinimum)
+            @Nullable Long couponMinimum,
+            @Nullable SaleId saleId)
             implements OrderOutcome {
         public OrderCompleted {
             lines = List.copyOf(lines);

@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.saga.kafka;
 
+import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
@@ -30,6 +31,11 @@ class SagaEventListener implements PollListener<OrderEvent> {
     @Override
     public String name() {
         return "saga-events";
+    }
+
+    @Override
+    public boolean listensFor(Class<? extends Message> type) {
+        return type != OrderEvent.PaymentPageOpened.class;
     }
 
     @Override

@@ -22,6 +22,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
@@ -208,6 +209,7 @@ final class Timeline {
         switch (event) {
             case PaymentExtended it ->
                     tell("PAYMENT", Outcome.WAITING, "payment.extended", time(it.paymentDueAt()));
+            case PaymentPageOpened _ -> {}
             case PaymentAuthorized _ -> tell("PAYMENT", Outcome.DONE, "payment.authorized");
             case OrderPaid it -> {
                 paid = it.total();

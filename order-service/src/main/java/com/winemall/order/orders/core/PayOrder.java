@@ -45,6 +45,9 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
         /// The order has no address, and the shop offers no pick-up.
         record AddressMissing(Order order) implements Refusal {}
 
+        /// With the chosen pick-up or delivery, the amount would be too small to charge.
+        record TooCheap(Order order) implements Refusal {}
+
         /// The order's status does not allow a payment.
         record NotPayable(Order order) implements Refusal {}
     }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.order.orders.core.PayOrder.Outcome;
 import com.winemall.order.orders.core.PayOrder.Outcome.Refusal;
 import com.winemall.order.orders.core.PaymentProvider.ActionRequired;
@@ -41,6 +42,36 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return fulfilment.lacksAddress(order)
                 ? Optional.of(new Outcome.AddressMissing(order))
                 : Optional.empty();
+    }
+
+    /// Completes the checkout of a customer who is about to go to the provider's page. The order
+    /// stays NOTPAYED.
+    ///
+    /// @param wanted null keeps the order's pick-up or delivery
+    /// @param termsVersion of the terms that the customer was shown
+    /// @return why the order cannot be paid, in which case it has not changed
+    public Optional<Refusal> checkOut(@Nullable Fulfilment wanted, @Nullable String termsVersion) {
+        var refusal =
+                refusal(order, batch.settings.fulfilment(), batch.now)
+                        .filter(it -> wanted == null || !(it instanceof Outcome.AddressMissing));
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        var locked = new LockedOrder(order, batch);
+        if (wanted != null
+                && locked.fulfilment().choose(wanted) instanceof FulfilmentRules.Outcome.TooCheap) {
+            return Optional.of(new Outcome.TooCheap(order));
+        }
+        if (termsVersion != null) {
+            locked.acceptTerms(termsVersion);
+        }
+        batch.publish(
+                new PaymentPageOpened(
+                        order.id(),
+                        order.version(),
+                        batch.now,
+                        Objects.requireNonNull(order.paymentDueAt())));
+        return Optional.empty();
     }
 
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race

@@ -69,6 +69,12 @@ public record NewFulfilment(
                 "Choose one of the countries in GET /api/addresses/rules");
     }
 
+    public static ProblemException tooCheap() {
+        return new ProblemException(
+                OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                "Without the delivery cost, the amount is too small to charge. Cancel the order, and place it again");
+    }
+
     public static ProblemException unknownStore(String field) {
         return ProblemException.invalid(field, "must be the id of a store in GET /api/stores");
     }

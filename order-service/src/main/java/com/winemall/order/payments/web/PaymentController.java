@@ -7,14 +7,16 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.core.Charge;
-import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.PayOrder;
 import com.winemall.order.orders.core.PayOrder.Outcome;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
@@ -33,6 +35,7 @@ import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -46,6 +49,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 @RestController
 class PaymentController {
 
+    private final Supplier<OrderSettings> settings;
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
     private final RewindGate rewinds;
@@ -53,11 +57,13 @@ class PaymentController {
     private final PayerListener payers;
 
     PaymentController(
+            Supplier<OrderSettings> settings,
             PayOrderHandler paying,
             PaymentProvider provider,
             RewindGate rewinds,
             CheckoutCommits checkouts,
             PayerListener payers) {
+        this.settings = settings;
         this.paying = paying;
         this.provider = provider;
         this.rewinds = rewinds;
@@ -78,14 +84,21 @@ class PaymentController {
         requireProvider();
         rewinds.requireSelling();
         var terms = body == null ? null : body.termsVersion();
-        var order =
+        var wanted = resolve(body == null ? null : body.fulfilment());
+        var checkout =
                 checkouts
-                        .change(new OrderId(id), caller.id(), it -> acceptTerms(it, terms))
+                        .change(
+                                new OrderId(id),
+                                caller.id(),
+                                it ->
+                                        new CheckedOut(
+                                                it.order(),
+                                                it.payment().checkOut(wanted, terms).orElse(null)))
                         .orElseThrow(() -> OrderProblem.notFound(id));
-        paying.refusal(order)
-                .ifPresent(refusal -> {
-                    throw problem(refusal);
-                });
+        if (checkout.refusal() != null) {
+            throw problem(checkout.refusal());
+        }
+        var order = checkout.order();
         payers.paying(order, caller.mailbox());
         var charge = new Charge(order.id(), order.total(), 1, null);
         return switch (provider.begin(charge, pageOf(order, request))) {
@@ -95,11 +108,11 @@ class PaymentController {
         };
     }
 
-    private Order acceptTerms(LockedOrder locked, @Nullable String version) {
-        if (version != null && paying.refusal(locked.order()).isEmpty()) {
-            locked.acceptTerms(version);
-        }
-        return locked.order();
+    private @Nullable Fulfilment resolve(@Nullable NewFulfilment wanted) {
+        var shop = settings.get();
+        return wanted == null
+                ? null
+                : wanted.resolve(shop.fulfilment(), shop.law().country(), "fulfilment.");
     }
 
     /// The order's page, at the address by which the browser knows the shop.
@@ -196,6 +209,7 @@ class PaymentController {
                             OrderProblem.FULFILMENT_MISSING,
                             "Say where it is to be sent: PUT /api/orders/{id}/fulfilment",
                             order);
+            case Outcome.TooCheap _ -> NewFulfilment.tooCheap();
             case Outcome.NotPayable _ -> {
                 var why = order.reason() == null ? "" : ", because of " + order.reason();
                 yield refused(
@@ -205,7 +219,12 @@ class PaymentController {
     }
 
     /// @param termsVersion that the customer was shown, if the order began without a checkout
-    record Start(@Nullable @Size(min = 1, max = 40) String termsVersion) {}
+    /// @param fulfilment the pick-up or delivery that the customer has just chosen
+    record Start(
+            @Nullable @Size(min = 1, max = 40) String termsVersion,
+            @Nullable @Valid NewFulfilment fulfilment) {}
+
+    private record CheckedOut(Order order, Outcome.@Nullable Refusal refusal) {}
 
     /// @param amount in minor units
     /// @param parameters for the script of the provider's window, if it needs one

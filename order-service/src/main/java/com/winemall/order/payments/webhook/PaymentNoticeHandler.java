@@ -73,8 +73,8 @@ class PaymentNoticeHandler {
             return true;
         }
         payments.askNow(order.id(), clock.instant());
-        refunds.lookNow(order.id());
         if (!order.awaitsPayment()) {
+            refunds.lookNow(order.id());
             return look(order);
         }
         return approved == null || order.status() == OrderStatus.PAYING || pay(order, approved);

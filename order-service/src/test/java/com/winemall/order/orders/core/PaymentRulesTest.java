@@ -19,6 +19,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -67,6 +68,35 @@ class PaymentRulesTest {
                 .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
         assertThat(it.batch.paid()).containsExactly(it.order);
         assertThat(it.order.hold()).isNull();
+    }
+
+    @Test
+    void a_checkout_sets_the_address_and_the_terms_and_tells_that_the_customer_is_paying() {
+        var it = anOrder().accepted();
+        it.fulfilment = new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 3_000, null);
+
+        var refusal = it.change(order -> order.payment().checkOut(StoredOrder.TO_ADDRESS, "v1"));
+
+        assertThat(refusal).isEmpty();
+        assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
+        assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
+        assertThat(it.order.checkout().termsVersion()).isEqualTo("v1");
+        assertThat(it.batch.events()).containsExactly(new PaymentPageOpened(ID, 3, NOON, DUE));
+    }
+
+    @Test
+    void a_refused_checkout_changes_nothing() {
+        var late = anOrder().accepted().at(DUE);
+        var tooCheap = anOrder().after(completed(2, 79_901, 3_000));
+
+        for (var it : List.of(late, tooCheap, anOrder().paying())) {
+            var refusal =
+                    it.change(
+                            order -> order.payment().checkOut(Fulfilment.pickup(STORE.id()), "v1"));
+
+            assertThat(refusal).isPresent();
+            it.assertUnchanged();
+        }
     }
 
     @Test

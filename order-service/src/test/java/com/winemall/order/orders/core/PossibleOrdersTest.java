@@ -234,6 +234,7 @@ class PossibleOrdersTest {
                             subtotal - discount,
                             false,
                             DUE,
+                            null,
                             null));
         }
         outcomes.add(

@@ -69,6 +69,7 @@ class ReplacementRulesTest {
                                 0,
                                 false,
                                 DUE,
+                                null,
                                 null))
                 .answered(new PaymentProvider.Authorized(null))
                 .committed()

@@ -153,7 +153,8 @@ public final class StoredOrder {
                                 subtotal - discount + deliveryCost,
                                 false,
                                 DUE,
-                                couponMinimum));
+                                couponMinimum,
+                                null));
     }
 
     static PricedLine almaviva(int quantity, long price) {
@@ -386,6 +387,7 @@ public final class StoredOrder {
                 80_000 - discount + deliveryCost,
                 false,
                 DUE,
+                null,
                 null);
     }
 

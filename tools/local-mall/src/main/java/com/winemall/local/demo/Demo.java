@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -135,6 +136,19 @@ abstract class Demo {
     long received(Crowd crowd, String... kinds) {
         return crowd.customers().stream()
                 .filter(customer -> sent(customer.email()).equals(List.of(kinds)))
+                .count();
+    }
+
+    /// Like [#received], but leaves out the request to pay, which a customer who pays at once may
+    /// never get.
+    long payersReceived(Crowd payers, String... kinds) {
+        var requests = Set.of("ORDER_ACCEPTED", "RESERVATION_SERVED");
+        return payers.customers().stream()
+                .map(customer ->
+                        sent(customer.email()).stream()
+                                .filter(it -> !requests.contains(it))
+                                .toList())
+                .filter(List.of(kinds)::equals)
                 .count();
     }
 

@@ -151,7 +151,7 @@ public final class ReplenishmentDemo extends Demo {
                 "mails to the queue are sent",
                 "customers of the queue with the right mails",
                 QUEUED,
-                () -> received(queue, "ORDER_PAID", "QUEUE_JOINED", "RESERVATION_SERVED"));
+                () -> payersReceived(queue, "ORDER_PAID", "QUEUE_JOINED"));
         await(
                 "the ad manager has a mail that the wine is back",
                 () -> sent(adManager).contains("AD_RESUMPTION"));
