@@ -2716,6 +2716,7 @@ export interface components {
             status: "INVITED" | "ACTIVE";
         };
         Start: {
+            fulfilment?: components["schemas"]["NewFulfilment"];
             termsVersion?: string;
         };
         State: {

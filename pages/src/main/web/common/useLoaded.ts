@@ -23,6 +23,9 @@ const answers = new Map<string, unknown>();
  */
 export const forgetAnswers = () => answers.clear();
 
+/** Returns the last response for a path, without a request. */
+export const lastAnswer = (path: string) => answers.get(path);
+
 const RETRY = { first: 1000, max: 10_000 };
 
 /**

@@ -14,7 +14,7 @@ import { PayButton } from "./PayButton";
 import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
 import { bottlesOf } from "./facts";
-import { usePayment } from "./usePayment";
+import type { Problem } from "../../common/session";
 import { addressSlot } from "../addressSlot";
 
 /** Seconds left at which screen readers announce the time. */
@@ -29,11 +29,11 @@ export function AwaitingPayment({
   order,
   reload,
   title,
-}: OrderProps & { title?: string | undefined }) {
+  problem,
+}: OrderProps & { title?: string | undefined; problem?: Problem | undefined }) {
   const text = messages.status.toPay;
   const seconds = useSecondsLeft(order.paymentDueAt);
   const [window] = useState(Math.max(USUAL_WINDOW, seconds));
-  const payment = usePayment({ order, reload });
   // Orders from releases and queues had no checkout, so the customer chooses pick-up or delivery
   // here.
   const form = useRef<HTMLFormElement>(null);
@@ -50,11 +50,10 @@ export function AwaitingPayment({
     if (seconds === 0) void reload();
   }, [seconds]);
 
-  if (payment.isBusy) return <UnderWay {...messages.status.paying} />;
   if (seconds === 0) return <UnderWay {...text.over} />;
 
   const isLate = seconds < LAST_MINUTE;
-  const isDeclined = payment.problem?.code === "PAYMENT_DECLINED" && payment.problem.noMoneyMoved;
+  const isDeclined = problem?.code === "PAYMENT_DECLINED" && problem.noMoneyMoved;
   const due = deadline(order.paymentDueAt!);
   return (
     <StatusPanel
@@ -84,7 +83,7 @@ export function AwaitingPayment({
         {seconds > USUAL_WINDOW && ` ${text.inWords({ left: duration(seconds) })}`}
       </p>
       {order.couponCode && order.discount === 0 && <p class="notice">{text.couponLost}</p>}
-      {!isDeclined && <Failure of={payment.problem} />}
+      {!isDeclined && <Failure of={problem} />}
       {!order.boxId && total > order.subtotal - order.discount && (
         <addressSlot.AddToBox order={order} reload={reload} isFolded={title !== undefined} />
       )}

@@ -1,3 +1,4 @@
+import { messages } from "../../messages";
 import { money } from "../../common/format";
 import { orderTexts } from "../../messages/later";
 import { Page } from "../../common/Page";
@@ -5,20 +6,49 @@ import { Unloaded } from "../Unloaded";
 import { OrderStatus } from "./OrderStatus";
 import { OrderSummary } from "./OrderSummary";
 import { Timeline } from "./Timeline";
+import type { OrderProps } from "./OrderProps";
+import { UnderWay } from "./UnderWay";
+import { useHistory } from "./useHistory";
+import { type Payment, usePayment } from "./usePayment";
 import { useOrder } from "./useOrder";
 import { numberOf } from "./facts";
 
-/** An order with its status, its lines and its timeline. */
+/**
+ * An order with its status, its lines and its timeline. A customer who returns from the payment
+ * provider pays first, because the answer to the payment contains the order.
+ */
 export function OrderPage({ id }: { id: string }) {
-  const { loaded, entries, refunds, reload } = useOrder(id);
-  const order = loaded.data;
-  if (!order) return <Unloaded loaded={loaded} />;
+  const payment = usePayment(id);
+  if (payment) return <LiveOrder id={id} payment={payment} />;
+  const title = orderTexts.order.title({ id: numberOf({ id }) });
+  return (
+    <Page title={title} class="order">
+      <h1>{title}</h1>
+      <UnderWay {...messages.status.paying} />
+    </Page>
+  );
+}
+
+function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
+  const loaded = useOrder(id, false, payment.answer);
+  if (!loaded.data) return <Unloaded loaded={loaded} />;
+  return <OrderDetails order={loaded.data} reload={loaded.reload} payment={payment} />;
+}
+
+function OrderDetails({ order, reload, payment }: OrderProps & { payment: Payment }) {
+  const { entries, refunds, unfold } = useHistory(order, payment.isNew && !payment.problem);
   const text = orderTexts.order;
   return (
     <Page title={text.title({ id: numberOf(order) })} class="order">
       <h1>{text.title({ id: numberOf(order) })}</h1>
       <div class="stack wider">
-        <OrderStatus order={order} entries={entries} refunds={refunds} reload={reload} />
+        <OrderStatus
+          order={order}
+          entries={entries}
+          refunds={refunds}
+          reload={reload}
+          problem={payment.problem}
+        />
         {refunds.map(
           ({ id, state, amount, settlement, message }) =>
             (state !== "REFUNDED" || message) && (
@@ -30,9 +60,9 @@ export function OrderPage({ id }: { id: string }) {
               </p>
             ),
         )}
-        <Timeline order={order} entries={entries} />
+        <Timeline order={order} entries={entries} unfold={unfold} />
       </div>
-      <OrderSummary order={order} reload={reload} />
+      <OrderSummary wines={payment.wines ?? []} order={order} reload={reload} />
     </Page>
   );
 }

@@ -3,6 +3,7 @@ import { fill, messages } from "../../messages";
 import type { Order, Refund, TimelineEntry } from "../../common/api";
 import { longDay, money, ordinalEnding, time } from "../../common/format";
 import { Parcels } from "../../common/Parcels";
+import type { Problem } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { StatusPanel } from "../StatusPanel";
 import { AwaitingPayment } from "./AwaitingPayment";
@@ -17,10 +18,12 @@ type Props = OrderProps & {
   refunds?: Refund[];
   /** Replaces the usual title while the order can be paid. */
   title?: string;
+  /** Why the last payment did not go through. */
+  problem?: Problem | undefined;
 };
 
 /** The status of an order, and what its customer can do. */
-export function OrderStatus({ order, entries, refunds = [], reload, title }: Props) {
+export function OrderStatus({ order, entries, refunds = [], reload, title, problem }: Props) {
   const text = messages.status;
   if (order.hold && (order.status === "PREPARING" || order.status === "READY")) {
     return (
@@ -45,7 +48,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title }: Pro
     case "PAYING":
       return <UnderWay {...text.paying} />;
     case "NOTPAYED":
-      return <AwaitingPayment order={order} reload={reload} title={title} />;
+      return <AwaitingPayment order={order} reload={reload} title={title} problem={problem} />;
     case "RESERVED": {
       const position = order.position ?? 1;
       return (

@@ -3,7 +3,7 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { delivery, orderTexts } from "../../messages/later";
 import { placeIn } from "../../common/address";
-import type { Order, OrderLine } from "../../common/api";
+import type { Order, OrderLine, Wine } from "../../common/api";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
@@ -18,7 +18,8 @@ import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 import { InBox } from "./Box";
 import { ChangeFulfilment } from "./ChangeFulfilment";
 
-export function OrderSummary({ order, reload }: OrderProps) {
+/** @param wines those that need not be loaded */
+export function OrderSummary({ order, reload, wines }: OrderProps & { wines: Wine[] }) {
   const text = orderTexts.order;
   const withdrawals = useWithdrawals(order);
   const isReturnOwed = withdrawals.data?.withdrawals.some((it) => it.refundedInAdvance);
@@ -31,7 +32,7 @@ export function OrderSummary({ order, reload }: OrderProps) {
     <aside class="stack" aria-label={text.summary}>
       <ul class="stack">
         {order.lines.map((line) => (
-          <Line key={line.productId} line={line}>
+          <Line key={line.productId} line={line} wines={wines}>
             {canCancelLines && <CancelLineButton order={order} reload={reload} line={line} />}
             <GiveBack order={order} line={line} of={withdrawals} />
           </Line>
@@ -147,8 +148,13 @@ function Destination({ order }: { order: Order }) {
   );
 }
 
-function Line({ line, children }: { line: OrderLine; children: ComponentChildren }) {
-  const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: line.productId }));
+type LineProps = { line: OrderLine; wines: Wine[]; children: ComponentChildren };
+
+function Line({ line, wines, children }: LineProps) {
+  const known = wines.find(({ id }) => id === line.productId);
+  const wine =
+    useLoaded(known ? undefined : apiPath("/api/products/{id}", { id: line.productId })).data ??
+    known;
   const pack = line.packSize ?? wine?.packSize;
   return (
     <li class="line">

@@ -1,7 +1,7 @@
 import type { RefObject } from "preact";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Order } from "../../common/api";
+import type { Fulfilment, Order } from "../../common/api";
 import { money } from "../../common/format";
 import { go } from "../../common/router";
 import { Away, call, Refused } from "../../common/session";
@@ -10,6 +10,7 @@ import { Failure } from "../../common/Failure";
 import { repeatWhileAway } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { fulfilmentIn } from "../useFulfilmentChoice";
+import { leaveNote } from "./checkoutNote";
 
 /**
  * The request is retried this often, because all winners of a release press the button within
@@ -31,10 +32,9 @@ export function PayButton({ order, total, form }: Props) {
     if (form.current && !form.current.reportValidity()) return;
     const fulfilment = fulfilmentIn(form.current);
     return run(async () => {
-      const path = apiPath("/api/orders/{id}/fulfilment", { id: order.id });
-      if (fulfilment)
-        await repeatWhileAway(() => call("PUT", path, { body: fulfilment }), ATTEMPTS);
-      go((await repeatWhileAway(() => startSession(order.id), ATTEMPTS)).url);
+      const { url } = await repeatWhileAway(() => startSession(order.id, fulfilment), ATTEMPTS);
+      leaveNote(order);
+      go(url);
     });
   };
   return (
@@ -48,9 +48,9 @@ export function PayButton({ order, total, form }: Props) {
 }
 
 /** No money moves yet, so the request can be repeated if the provider is too busy. */
-async function startSession(id: string) {
+async function startSession(id: string, fulfilment: Fulfilment | undefined) {
   try {
-    const body = { termsVersion: shop.terms };
+    const body = { termsVersion: shop.terms, ...(fulfilment && { fulfilment }) };
     return await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }), { body });
   } catch (error) {
     const isBusy = error instanceof Refused && error.problem.code === "PAYMENT_UNAVAILABLE";

@@ -1,3 +1,4 @@
+import { useRef } from "preact/hooks";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import type { Order, TimelineEntry } from "../../common/api";
@@ -7,30 +8,59 @@ import { numbersOf } from "../../common/Parcels";
 import { member } from "../../common/member";
 import { moneyOf } from "./facts";
 
+type Props = {
+  order: Order;
+  entries: TimelineEntry[];
+  /** Is given while only the payment is shown, and loads the other entries. */
+  unfold: (() => void) | undefined;
+};
+
 /** The events of an order, and the next step at the end. */
-export function Timeline({ order, entries }: { order: Order; entries: TimelineEntry[] }) {
+export function Timeline({ order, entries, unfold }: Props) {
   const text = orderTexts.timeline;
   const next = !order.hold && !order.refunded && text.next[order.status];
+  const list = useRef<HTMLOListElement>(null);
+  // The button disappears, so the list takes the focus.
+  const showAll = () => {
+    list.current?.focus();
+    unfold?.();
+  };
   return (
-    <ol class="timeline">
-      {entries.map((entry) => {
-        const words = tell(entry, entries, order);
-        return (
-          words && (
-            <li class={entry.outcome === "REFUSED" ? "refused" : ""}>
-              <time dateTime={entry.at}>{seconds(entry.at)}</time>
-              <p>{words}</p>
-            </li>
-          )
-        );
-      })}
-      {next && (
-        <li class="next">
-          <span>{text.comesNext}</span>
-          <p>{next}</p>
-        </li>
+    <>
+      <ol class="timeline" ref={list} tabIndex={-1}>
+        {unfold && order.status === "PREPARING" && (
+          <li>
+            <time dateTime={order.updatedAt}>{seconds(order.updatedAt)}</time>
+            <p>{text.paid({ amount: money(order.total) })}</p>
+          </li>
+        )}
+
+        {entries.map((entry) => {
+          const words = tell(entry, entries, order);
+          return (
+            words && (
+              <li class={entry.outcome === "REFUSED" ? "refused" : ""}>
+                <time dateTime={entry.at}>{seconds(entry.at)}</time>
+                <p>{words}</p>
+              </li>
+            )
+          );
+        })}
+        {next && (
+          <li class="next">
+            <span>{text.comesNext}</span>
+            <p>{next}</p>
+          </li>
+        )}
+      </ol>
+      {unfold && (
+        <div class="row">
+          <button class="button" type="button" onClick={showAll}>
+            {text.showAll}
+          </button>
+        </div>
       )}
-    </ol>
+    </>
   );
 }
 

@@ -10,10 +10,14 @@ export function moneyOf(entries: TimelineEntry[]): "none" | "released" | "return
   return done === 0 ? "none" : done < 3 ? "released" : "returning";
 }
 
+export const hasEnded = ({ status }: Order) =>
+  ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status);
+
 export const unitsOf = ({ lines }: Order) => lines.reduce((sum, { quantity }) => sum + quantity, 0);
 
 export const bottlesOf = ({ lines }: Order) =>
   lines.reduce((sum, { quantity, packSize = 1 }) => sum + quantity * packSize, 0);
 
 /** The order's number for customers: the last eight characters of its id. */
-export const numberOf = ({ id }: Order) => `${id.slice(-8, -4)} ${id.slice(-4)}`.toUpperCase();
+export const numberOf = ({ id }: Pick<Order, "id">) =>
+  `${id.slice(-8, -4)} ${id.slice(-4)}`.toUpperCase();

@@ -1,45 +1,30 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Order, OrderStatus } from "../../common/api";
+import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { isConnected, pushedOrders, useChanges } from "../../common/live";
-import { useQuery } from "../../common/router";
 import { useLoaded } from "../../common/useLoaded";
 
 const SOON = 2000;
-const SLOW_PACE = 10_000;
-const ENDED: OrderStatus[] = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
-const NEVER_PAID: OrderStatus[] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING", "STOCK_OUT"];
+export const SLOW_PACE = 10_000;
 
 /**
- * Loads an order with its timeline and its refunds. While the page is connected, each change of the
- * order is pushed.
+ * Loads an order. While the page is connected, each change of the order is pushed.
  *
- * @param isOfRelease true on the page of a release, which shows no timeline until the order has
- * ended. That page waits for the order to be pushed, so that a thousand winners do not request
- * their orders at the same moment.
+ * @param isOfRelease true on the page of a release. That page waits for the order to be pushed, so
+ * that a thousand winners do not request their orders at the same moment.
+ * @param answer the order, if the page has just received it
  */
-export function useOrder(id: string, isOfRelease = false) {
-  const [waitsForPush, setWaitsForPush] = useState(isOfRelease && pushedOrders.has(id));
+export function useOrder(id: string, isOfRelease: boolean, answer?: Order) {
+  const [waitsForPush, setWaitsForPush] = useState(
+    !!answer || (isOfRelease && pushedOrders.has(id)),
+  );
   const [pushed, take] = useState(pushedOrders.get(id));
   const asked = useLoaded(waitsForPush ? undefined : apiPath("/api/orders/{id}", { id }));
-  const order = newer(asked.data, pushed);
+  const order = newer(asked.data ?? answer, pushed);
   const status = order?.status;
-  // The timeline is not loaded while a payment is being sent, because it is about to change and the
-  // shop may be very busy.
-  const [query] = useQuery();
-  const hasTimeline = isOfRelease ? ENDED.includes(status!) : !query.get("paymentKey");
-  const timeline = useLoaded(
-    hasTimeline ? apiPath("/api/orders/{id}/timeline", { id }) : undefined,
-  );
-  const refunds = useLoaded(
-    status && !NEVER_PAID.includes(status)
-      ? apiPath("/api/orders/{id}/refunds", { id, all: true })
-      : undefined,
-    (all) => (all.some((refund) => refund.status === "PENDING") ? SLOW_PACE : undefined),
-  );
   const reload = () => {
     setWaitsForPush(false);
-    return Promise.all([asked.reload(), timeline.reload(), refunds.reload()]);
+    return asked.reload();
   };
 
   // The order may have been pushed between the first rendering and this effect.
@@ -62,14 +47,22 @@ export function useOrder(id: string, isOfRelease = false) {
     return () => clearInterval(timer);
   }, [isUnderWay, pace, asked.reload]);
 
+  return { ...asked, data: order, reload };
+}
+
+/** Loads the timeline of an order, and again after each change. Without an order it is empty. */
+export function useTimeline(order: Order | undefined) {
+  const { data, reload } = useLoaded(
+    order && apiPath("/api/orders/{id}/timeline", { id: order.id }),
+  );
+  // `reload` does nothing before the first load has begun.
+  useEffect(() => void reload(), [order?.status, order?.updatedAt]);
   // The timeline comes from another service, which may learn of a change a moment later.
   useEffect(() => {
-    const timer = setTimeout(() => void Promise.all([timeline.reload(), refunds.reload()]), SOON);
+    const timer = setTimeout(reload, SOON);
     return () => clearTimeout(timer);
-  }, [status, order?.updatedAt, timeline.reload, refunds.reload]);
-
-  const loaded = { ...asked, data: order };
-  return { loaded, entries: timeline.data ?? [], refunds: refunds.data ?? [], reload };
+  }, [order?.status, order?.updatedAt, reload]);
+  return data ?? [];
 }
 
 const newer = (asked?: Order, pushed?: Order) =>

@@ -1,46 +1,62 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import { Refused } from "../../common/session";
-import { useAction } from "../../common/useAction";
-import type { OrderProps } from "./OrderProps";
+import { Away, Refused, type Problem } from "../../common/session";
+import { noteOf } from "./checkoutNote";
 
-/** Completes the payment when the customer returns from the payment page. The payment key stays in
+/** What came of a payment. It is empty if the page had none to complete. */
+export type Payment = {
+  /** The order as the payment has left it. */
+  answer?: Order;
+  problem?: Problem;
+  /** Whether the payment was made just now, and not on an earlier visit to the same address. */
+  isNew?: boolean;
+  /** The wines that the page of the checkout had loaded. */
+  wines?: Wine[];
+};
+
+/**
+ * Completes the payment when the customer returns from the payment page. The payment key stays in
  * the address until there is an answer, so that a reload continues the same payment and never
- * charges twice. */
-export function usePayment({ order, reload }: OrderProps) {
+ * charges twice.
+ *
+ * @returns undefined while the payment is being sent
+ */
+export function usePayment(id: string) {
   const [query, change] = useQuery();
   const token = query.get("paymentKey");
-  const payment = useAction();
+  const [payment, setPayment] = useState<Payment | undefined>(token ? undefined : {});
 
   useEffect(() => {
     if (!token) return;
-    void payment.run(async () => {
-      const refused = await pay(order.id, token);
-      if (refused?.url) return go(refused.url);
-      await reload();
-      change({ paymentKey: "", amount: "" });
-      // NOT_PAYABLE means that another tab or the provider itself completed the payment first. The
-      // order then shows the result.
-      if (refused && refused.code !== "NOT_PAYABLE") throw new Refused(refused);
+    let isShown = true;
+    const note = sessionStorage.getItem(noteOf(id));
+    sessionStorage.removeItem(noteOf(id));
+    void pay(id, token).then((result) => {
+      if (!isShown) return;
+      const { answer, problem } = result;
+      if (problem?.url) return go(problem.url);
+      if (problem?.code !== "AWAY" && problem?.code !== "UNAUTHENTICATED")
+        change({ paymentKey: "", amount: "" });
+      setPayment({ ...result, isNew: !!(answer ?? note), wines: JSON.parse(note ?? "[]") });
     });
+    return () => void (isShown = false);
   }, [token]);
 
   return payment;
 }
 
-/**
- * Sends the payment.
- *
- * @returns the problem, if the shop refuses it
- */
-async function pay(id: string, token: string) {
+async function pay(id: string, token: string): Promise<Payment> {
   try {
-    await payOnce(apiPath("/api/orders/{id}/payment", { id }), { method: "CARD", token });
-    return undefined;
+    const path = apiPath("/api/orders/{id}/payment", { id });
+    return { answer: await payOnce(path, { method: "CARD", token }) };
   } catch (error) {
-    if (error instanceof Refused) return error.problem;
-    throw error;
+    if (error instanceof Away) return { problem: { status: 0, code: "AWAY" } };
+    if (!(error instanceof Refused)) throw error;
+    // NOT_PAYABLE means that another tab or the provider itself completed the payment first. The
+    // order then shows the result.
+    return error.problem.code === "NOT_PAYABLE" ? {} : { problem: error.problem };
   }
 }

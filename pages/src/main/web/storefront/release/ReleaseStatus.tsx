@@ -13,7 +13,7 @@ import { logInFirst, member } from "../../common/member";
 import { LeaveQueue } from "../LeaveQueue";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
-import { useOrder } from "../order/useOrder";
+import { useOrder, useTimeline } from "../order/useOrder";
 import { StatusPanel } from "../StatusPanel";
 import { useDeliveryCost } from "../useFulfilmentChoice";
 import { RemindMe } from "./RemindMe";
@@ -21,7 +21,7 @@ import { openingOf } from "./openingOf";
 import { useEntry } from "./useEntry";
 import { laterPart } from "../laterPart";
 import { announcedHash, isDrawn, lotterySeconds } from "./lottery";
-import { unitsOf } from "../order/facts";
+import { hasEnded, unitsOf } from "../order/facts";
 import { mayHavePlace } from "../places";
 
 // These parts are in the later download. Only members see them, and their browsers have already
@@ -288,8 +288,8 @@ function Admitted({
   pack: number;
   entry: Extract<Entry, { outcome: "ADMITTED" }>;
 }) {
-  const { loaded, entries, reload } = useOrder(entry.orderId, true);
-  const order = loaded.data;
+  const { data: order, reload } = useOrder(entry.orderId, true);
+  const entries = useTimeline(order && hasEnded(order) ? order : undefined);
   const text = messages.release;
   if (!order) return <UnderWay {...messages.status.deciding} />;
   return (

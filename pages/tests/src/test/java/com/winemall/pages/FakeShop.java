@@ -772,15 +772,18 @@ final class FakeShop {
 
     private Mono<ServerResponse> startPayment(ServerRequest request) {
         var order = orders.get(request.pathVariable("id"));
-        return ServerResponse.status(CREATED)
-                .bodyValue(
-                        Map.of(
-                                "url",
-                                "/pay/" + order.get("id"),
-                                "amount",
-                                order.get("total"),
-                                "parameters",
-                                window));
+        var session =
+                Map.of(
+                        "url",
+                        "/pay/" + order.get("id"),
+                        "amount",
+                        order.get("total"),
+                        "parameters",
+                        window);
+        return request.bodyToMono(OBJECT)
+                .mapNotNull(body -> body.get("fulfilment"))
+                .doOnNext(it -> order.put("fulfilment", it))
+                .then(ServerResponse.status(CREATED).bodyValue(session));
     }
 
     private Mono<ServerResponse> extendPayment(ServerRequest request) {

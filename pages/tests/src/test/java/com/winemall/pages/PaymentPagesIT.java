@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +173,22 @@ window.PortOne = {
         page.locator("main button").click();
 
         page.waitForURL(address + "/coupons");
+    }
+
+    @Test
+    void a_customer_who_returns_sends_only_the_payment_until_asking_for_all_steps(Page page) {
+        StorefrontIT.logIn(page, address);
+        var order = address + "/api/orders/" + FakeShop.UNPAID;
+        List<String> sent = new ArrayList<>();
+        page.onRequest(request -> sent.add(request.url()));
+
+        page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_ok");
+
+        assertThat(page.getByText("You paid 450,000 won.")).isVisible();
+        assertThat(sent).filteredOn(it -> it.startsWith(order)).containsExactly(order + "/payment");
+        button(page, "Show all steps").click();
+        assertThat(page.locator(".timeline"))
+                .containsText(Pattern.compile("Pay 450,000.*You paid 450,000"));
     }
 
     @Test

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.
-/// Up to the answer both send the same, equally often. Afterwards they send the same kinds of
-/// requests: how often the page of an order loads it again depends on how fast the payment is.
+/// Both send the same, equally often. The exception is the order after its payment, which a page
+/// loads only if the payment is slow or the provider's webhook comes first.
 @Tag(OpenMall.ONE_PROCESS)
 @ExtendWith(Chromium.class)
 @Tag("slow")
@@ -79,15 +79,16 @@ class RealPageIT {
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
         assertHeading(page, "Paid. We are preparing your order");
-        for (var last : List.of("/refunds", "/timeline")) {
-            page.waitForCondition(() -> sent.stream().anyMatch(it -> it.contains(last)));
-        }
+        page.waitForCondition(() ->
+                sent.stream()
+                        .dropWhile(it -> !it.startsWith("GET /orders/"))
+                        .anyMatch(it -> it.contains("watch")));
 
         var bench = shapes(RecordedVisit.of(SHOP, sale, generated, "WITH_TOKEN"));
 
         var chromium = shapes(sent);
         assertThat(untilPaying(bench)).containsExactlyInAnyOrderElementsOf(untilPaying(chromium));
-        assertThat(bench).hasSameElementsAs(chromium);
+        assertThat(withoutOrder(bench)).containsExactlyInAnyOrderElementsOf(withoutOrder(chromium));
     }
 
     @Test
@@ -161,6 +162,10 @@ class RealPageIT {
     private void awaitPush(Page page) {
         page.waitForCondition(
                 () -> received.stream().anyMatch(frame -> frame.contains("\"resource\"")));
+    }
+
+    private static List<String> withoutOrder(List<String> shapes) {
+        return shapes.stream().filter(it -> !it.equals("GET /api/orders/ID")).toList();
     }
 
     private static List<String> untilPaying(List<String> shapes) {

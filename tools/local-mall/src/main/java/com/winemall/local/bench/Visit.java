@@ -28,7 +28,6 @@ final class Visit {
     private static final long ANSWER_TIMEOUT = 40_000;
     private static final long OPENS_WITHIN = 10_000;
     private static final long ORDER_PACE = 10_000;
-    private static final long SOON = 2_000;
     private static final long PATIENCE = 100_000;
     private static final String STORES = "/api/stores";
 
@@ -226,17 +225,13 @@ final class Visit {
     void pay(String order, long approving) throws IOException, InterruptedException {
         var path = "/api/orders/" + order;
         long pressed = now();
-        tab.call(
-                "PUT",
-                path + "/fulfilment",
-                "{\"type\":\"PICKUP\",\"storeId\":\"" + store + "\"}",
-                Map.of(),
-                CHECKOUT_ATTEMPTS);
         var session =
                 tab.call(
                         "POST",
                         path + "/payment-sessions",
-                        "{\"termsVersion\":\"template\"}",
+                        "{\"termsVersion\":\"template\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":\""
+                                + store
+                                + "\"}}",
                         Map.of(),
                         CHECKOUT_ATTEMPTS);
         results.checkouts.addSince(pressed);
@@ -245,31 +240,31 @@ final class Visit {
         var wayBack = approve(field(session.text(), "url"));
 
         long began = now();
-        tab.get(wayBack.getRawPath() + "?" + wayBack.getRawQuery());
-        List.of("/api/closure", path).forEach(tab::get);
-        tab.connect(List.of("/api/closure"));
-        List.of(STORES, "/api/products/" + sale.wine()).forEach(tab::get);
+        var document = tab.get(wayBack.getRawPath() + "?" + wayBack.getRawQuery()).text();
+        Stream.of("/api/closure", STORES)
+                .filter(it -> !document.contains('"' + it + '"'))
+                .forEach(tab::get);
         var token = wayBack.getQuery().split("[=&]", -1)[1];
-        tab.call(
-                "POST",
-                path + "/payment",
-                "{\"method\":\"CARD\",\"token\":\"" + token + "\"}",
-                Map.of("Idempotency-Key", order),
-                PAYMENT_ATTEMPTS);
-        var status = field(tab.get(path).text(), "status");
-        tab.get(path + "/timeline");
+        var answer =
+                tab.call(
+                        "POST",
+                        path + "/payment",
+                        "{\"method\":\"CARD\",\"token\":\"" + token + "\"}",
+                        Map.of("Idempotency-Key", order),
+                        PAYMENT_ATTEMPTS);
+        // The payment is refused if the provider's webhook has come first.
+        boolean isRefused = answer.status() == 409;
+        var status = field((isRefused ? tab.get(path) : answer).text(), "status");
+        tab.connect(List.of("/api/closure"));
         while (status.equals("PAYING") && now() < began + PATIENCE) {
             var paid = tab.await(now() + ORDER_PACE, frame -> frame.contains("\"PREPARING\""));
-            status = field(paid == null ? tab.get(path).text() : paid, "status");
-            tab.get(path + "/timeline");
+            boolean hasOrder = paid != null && paid.contains("\"order\":");
+            status = hasOrder ? "PREPARING" : field(tab.get(path).text(), "status");
         }
         if (!status.equals("PREPARING")) {
             throw new IllegalStateException("a paid order is " + status);
         }
         results.payments.addSince(began);
-        tab.get(path + "/refunds?all=true");
-        waitFor(SOON);
-        List.of(path + "/timeline", path + "/refunds?all=true").forEach(tab::get);
     }
 
     private URI approve(String page) throws IOException, InterruptedException {
