@@ -16,7 +16,6 @@ public final class Rush {
     private long beginNanos = System.nanoTime();
     private long endNanos = beginNanos;
 
-    private boolean hasSeenCrowd;
 
     /// Begins or prolongs a rush if this many people are being served together.
     ///
@@ -26,13 +25,7 @@ public final class Rush {
         if (people >= CROWD) {
             beginNanos = now - endNanos < 0 ? beginNanos : now;
             endNanos = now + lasting.toNanos();
-            hasSeenCrowd = true;
         }
-    }
-
-    /// Whether the last rush began less than this time ago. It may have ended since.
-    public synchronized boolean beganWithin(Duration time) {
-        return hasSeenCrowd && System.nanoTime() - beginNanos < time.toNanos();
     }
 
     /// A crowd that stays for longer than [#DELAY_MAX] is the shop's normal load, and no rush.

@@ -15,7 +15,6 @@ class RushTest {
         rush.observe(15, Duration.ofMinutes(1));
 
         assertThat(rush.isOn()).isFalse();
-        assertThat(rush.beganWithin(Duration.ofHours(1))).isFalse();
     }
 
     @Test
@@ -24,7 +23,5 @@ class RushTest {
 
         assertThat(rush.isOn()).isTrue();
         await().atMost(Duration.ofSeconds(10)).until(() -> !rush.isOn());
-        assertThat(rush.beganWithin(Duration.ofHours(1))).isTrue();
-        assertThat(rush.beganWithin(Duration.ofSeconds(1))).isFalse();
     }
 }
