@@ -59,10 +59,10 @@ public class Identities {
 
     /// Verifies the token without blocking the calling thread.
     public Mono<Identity> verify(String token) {
-        var cached = tokens.cached(token);
-        return cached == null
+        var valid = tokens.decodeAtOnce(token);
+        return valid == null
                 ? Mono.fromCallable(() -> verifyNow(token)).subscribeOn(Schedulers.boundedElastic())
-                : Mono.just(of(cached));
+                : Mono.just(of(valid));
     }
 
     /// Blocks if the public keys have to be fetched.

@@ -3,9 +3,11 @@ package com.winemall.tokens;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
+import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
@@ -14,6 +16,7 @@ import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
+import java.security.Key;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
@@ -26,6 +29,7 @@ import org.springframework.security.oauth2.core.DelegatingOAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.JwtIssuerValidator;
 import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
@@ -59,7 +63,13 @@ public final class TokenDecoder implements JwtDecoder {
     /// than any outage, because no token could be verified without keys.
     private static final Duration KEY_OUTAGE_MAX = Duration.ofDays(30);
 
+    /// [#decodeAtOnce] uses a key for this long after the source of the keys has returned it.
+    private static final Duration RECENT_KEY_TIME = Duration.ofSeconds(10);
+
+    private final Cache<String, List<Key>> recentKeys =
+            Caffeine.newBuilder().expireAfterWrite(RECENT_KEY_TIME).executor(Runnable::run).build();
     private final JwtDecoder verifier;
+    private final JwtDecoder verifierWithRecentKeys;
     private final Clock clock;
     private final Cache<String, Jwt> verified =
             Caffeine.newBuilder()
@@ -76,12 +86,33 @@ public final class TokenDecoder implements JwtDecoder {
     }
 
     public TokenDecoder(JWKSource<SecurityContext> keys, Clock clock) {
-        this.verifier = verifier(keys, clock);
+        var selector = new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys);
+        this.verifier =
+                verifier(
+                        (header, context) ->
+                                remember(header, selector.selectJWSKeys(header, context)),
+                        clock);
+        this.verifierWithRecentKeys = verifier((header, _) -> recentKeysFor(header), clock);
         this.clock = clock;
     }
 
     @Override
     public Jwt decode(String token) {
+        return decodeWith(verifier, token);
+    }
+
+    /// Verifies a token without fetching keys, so an event loop may call it.
+    ///
+    /// @return null if the token is invalid or its key is not at hand; [#decode] then tells which
+    public @Nullable Jwt decodeAtOnce(String token) {
+        try {
+            return decodeWith(verifierWithRecentKeys, token);
+        } catch (JwtException _) {
+            return null;
+        }
+    }
+
+    private Jwt decodeWith(JwtDecoder decoder, String token) {
         var cached = cached(token);
         if (cached != null) {
             return cached;
@@ -89,15 +120,29 @@ public final class TokenDecoder implements JwtDecoder {
         if (!isWellFormed(token)) {
             throw new BadJwtException("the token is too long, or is not in base64url");
         }
-        var jwt = verifier.decode(token);
+        var jwt = decoder.decode(token);
         verified.put(token, jwt);
         return jwt;
     }
 
-    /// Does not block.
-    ///
-    /// @return null if the token has to be decoded first
-    public @Nullable Jwt cached(String token) {
+    private List<Key> remember(JWSHeader header, List<Key> keys) {
+        if (!keys.isEmpty()) {
+            recentKeys.put(nameOfKey(header), keys);
+        }
+        return keys;
+    }
+
+    private List<Key> recentKeysFor(JWSHeader header) {
+        var keys = recentKeys.getIfPresent(nameOfKey(header));
+        return keys == null ? List.of() : keys;
+    }
+
+    /// The name includes the algorithm, so that a key is never used with another one.
+    private static String nameOfKey(JWSHeader header) {
+        return header.getAlgorithm() + " " + header.getKeyID();
+    }
+
+    private @Nullable Jwt cached(String token) {
         var jwt = verified.getIfPresent(token);
         return jwt != null
                         && jwt.getExpiresAt() != null
@@ -122,9 +167,9 @@ public final class TokenDecoder implements JwtDecoder {
         }
     }
 
-    private static JwtDecoder verifier(JWKSource<SecurityContext> keys, Clock clock) {
+    private static JwtDecoder verifier(JWSKeySelector<SecurityContext> keys, Clock clock) {
         var processor = new DefaultJWTProcessor<SecurityContext>();
-        processor.setJWSKeySelector(new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys));
+        processor.setJWSKeySelector(keys);
         // Spring's validators check the claims.
         processor.setJWTClaimsSetVerifier((_, _) -> {});
         var timestamps = new JwtTimestampValidator(CLOCK_SKEW);

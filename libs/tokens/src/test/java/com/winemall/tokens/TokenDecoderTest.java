@@ -103,15 +103,25 @@ class TokenDecoderTest {
     @Test
     void a_verified_token_is_cached_until_it_expires() {
         var token = token("anna");
-        assertThat(decoder.cached(token)).isNull();
+        assertThat(decoder.decodeAtOnce(token)).isNull();
 
         var first = decoder.decode(token);
 
         assertThat(decoder.decode(token)).isSameAs(first);
-        assertThat(decoder.cached(token)).isSameAs(first);
+        assertThat(decoder.decodeAtOnce(token)).isSameAs(first);
         clock.advance(LIFETIME.plusMinutes(1));
-        assertThat(decoder.cached(token)).isNull();
+        assertThat(decoder.decodeAtOnce(token)).isNull();
         refuses(token);
+    }
+
+    @Test
+    void a_token_is_verified_at_once_only_if_its_key_is_at_hand() {
+        decoder.decode(token("anna"));
+        keys.publish(KEY, NEXT_KEY);
+
+        assertThat(decoder.decodeAtOnce(token("bert")).getSubject()).isEqualTo("bert");
+        assertThat(decoder.decodeAtOnce(signed(NEXT_KEY, claims("carl").build()))).isNull();
+        assertThat(keys.fetched).hasValue(1);
     }
 
     @Test
@@ -162,6 +172,7 @@ class TokenDecoderTest {
 
     private void refuses(String token) {
         assertThatThrownBy(() -> decoder.decode(token)).isInstanceOf(BadJwtException.class);
+        assertThat(decoder.decodeAtOnce(token)).isNull();
     }
 
     private String token(String subject) {
