@@ -61,6 +61,7 @@
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <bucket4j.version>8.21.0</bucket4j.version>
+    <conscrypt.version>2.10.0</conscrypt.version>
     <uuid-creator.version>6.1.1</uuid-creator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-instrumentation.version>2.28.1-alpha</opentelemetry-instrumentation.version>
@@ -321,6 +322,11 @@
         <groupId>com.github.f4b6a3</groupId>
         <artifactId>uuid-creator</artifactId>
         <version>${uuid-creator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.conscrypt</groupId>
+        <artifactId>conscrypt-openjdk-uber</artifactId>
+        <version>${conscrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -10,7 +10,7 @@ x-container: &container
   logging: *logging
   restart: unless-stopped
   read_only: true
-  # Netty extracts its native library there and loads it.
+  # Netty and Conscrypt extract their native libraries there and load them.
   tmpfs: /tmp:exec,size=64m
   cap_drop: [ALL]
   security_opt: [no-new-privileges:true]

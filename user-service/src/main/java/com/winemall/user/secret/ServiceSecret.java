@@ -5,6 +5,8 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.KDF;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
@@ -24,6 +26,7 @@ public class ServiceSecret {
     private static final int KEY_BYTES = 32;
 
     private final byte[] secret;
+    private final Map<Purpose, SecretKey> keys = new ConcurrentHashMap<>();
 
     /// @throws InvalidSetting if the secret is missing, too short or the local mall's
     ServiceSecret(SecretSettings settings, Environment environment) {
@@ -31,6 +34,10 @@ public class ServiceSecret {
     }
 
     public SecretKey keyFor(Purpose purpose) {
+        return keys.computeIfAbsent(purpose, this::derive);
+    }
+
+    private SecretKey derive(Purpose purpose) {
         try {
             return KDF.getInstance("HKDF-SHA256")
                     .deriveKey(

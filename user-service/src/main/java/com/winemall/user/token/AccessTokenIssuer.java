@@ -1,11 +1,6 @@
 package com.winemall.user.token;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
@@ -132,21 +127,11 @@ public class AccessTokenIssuer {
     }
 
     private AccessToken issue(JWTClaimsSet.Builder claims, Duration lifetime) {
-        var key = keys.newest();
         var now = clock.instant();
-        var token =
-                new SignedJWT(
-                        new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.kid()).build(),
-                        claims.issuer(TokenDecoder.ISSUER)
-                                .issueTime(Date.from(now))
-                                .expirationTime(Date.from(now.plus(lifetime)))
-                                .build());
-        try {
-            token.sign(new RSASSASigner(key.privateKey()));
-        } catch (JOSEException e) {
-            throw new IllegalStateException("cannot sign with key " + key.kid(), e);
-        }
-        return new AccessToken(new Secret(token.serialize()), lifetime);
+        claims.issuer(TokenDecoder.ISSUER)
+                .issueTime(Date.from(now))
+                .expirationTime(Date.from(now.plus(lifetime)));
+        return new AccessToken(keys.sign(claims.build()), lifetime);
     }
 
     /// @param expiresIn from when it was made

@@ -4,12 +4,18 @@ import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSSigner;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.secret.Signers;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
 import java.security.GeneralSecurityException;
@@ -83,6 +89,18 @@ class SigningKeyStore implements SmartLifecycle {
         return held().newest();
     }
 
+    /// Signs a token with the newest key.
+    Secret sign(JWTClaimsSet claims) {
+        var keys = held();
+        var token = new SignedJWT(keys.header(), claims);
+        try {
+            token.sign(keys.signer());
+        } catch (JOSEException e) {
+            throw new IllegalStateException("cannot sign with key " + keys.newest().kid(), e);
+        }
+        return new Secret(token.serialize());
+    }
+
     /// The public keys of all pairs that are not retired.
     JWKSet published() {
         return held().published();
@@ -100,8 +118,11 @@ class SigningKeyStore implements SmartLifecycle {
     private Snapshot readOrCreate() {
         nextGeneration().ifPresent(this::create);
         var keys = read();
+        var newest = keys.getFirst();
         return new Snapshot(
-                keys.getFirst(),
+                newest,
+                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(newest.kid()).build(),
+                Signers.rsa(newest.privateKey()),
                 new JWKSet(keys.stream().<JWK>map(SigningKey::published).toList()));
     }
 
@@ -182,7 +203,8 @@ class SigningKeyStore implements SmartLifecycle {
         }
     }
 
-    private record Snapshot(SigningKey newest, JWKSet published) {}
+    private record Snapshot(
+            SigningKey newest, JWSHeader header, JWSSigner signer, JWKSet published) {}
 
     /// @param kid names the key in the header of each token that it signed
     record SigningKey(String kid, RSAPublicKey publicKey, PrivateKey privateKey) {

@@ -4,7 +4,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.JWSSigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -16,13 +16,11 @@ import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.SecretSetting;
+import com.winemall.starter.secret.Signers;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
 /// Signed receipts (JWS, ES256) with which a customer can prove their place or their lot in the
@@ -41,11 +39,9 @@ public class AdmissionReceipts {
     private static final JOSEObjectType OF_PLACE = new JOSEObjectType("place-receipt+jwt");
     private static final JOSEObjectType OF_LOT = new JOSEObjectType("lot-receipt+jwt");
 
-    private static final int WARM_UP_SIGNATURES = 150;
-
     private final Lotteries lotteries;
     private final ECKey key;
-    private final ECDSASigner signer;
+    private final JWSSigner signer;
 
     /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
     ///   the local mall and this is another installation
@@ -57,26 +53,20 @@ public class AdmissionReceipts {
                         StandardCharsets.UTF_8);
         try {
             this.key = ECKey.parse(text);
-            this.signer = new ECDSASigner(this.key);
+            if (!key.getCurve().equals(Curve.P_256) || key.getKeyID() == null) {
+                throw new InvalidSetting(PROPERTY, "is not on P-256 or has no kid", ACTION);
+            }
+            if (!key.isPrivate()) {
+                throw notPrivate();
+            }
+            this.signer = Signers.p256(key.toPrivateKey());
         } catch (ParseException | JOSEException | IllegalArgumentException _) {
-            throw new InvalidSetting(PROPERTY, "is not a private key", ACTION);
-        }
-        if (!this.key.getCurve().equals(Curve.P_256) || this.key.getKeyID() == null) {
-            throw new InvalidSetting(PROPERTY, "is not on P-256 or has no kid", ACTION);
+            throw notPrivate();
         }
     }
 
-    /// The first signatures of a JVM take ten times as long as later ones, and the first winners of
-    /// a release would wait for them. So some dummy receipts are signed at startup.
-    @EventListener(ApplicationReadyEvent.class)
-    void warmUp() {
-        Thread.ofPlatform()
-                .name("receipts-warm-up")
-                .daemon()
-                .start(() ->
-                        IntStream.range(0, WARM_UP_SIGNATURES)
-                                .forEach(
-                                        _ -> signed(OF_PLACE, new JWTClaimsSet.Builder().build())));
+    private static InvalidSetting notPrivate() {
+        return new InvalidSetting(PROPERTY, "is not a private key", ACTION);
     }
 
     /// @param admission with a number
