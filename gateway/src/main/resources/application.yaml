@@ -123,6 +123,7 @@ winemall:
     payment: 15s
     webhook: 15s
     entry: 15s
+    renewal: 15s
     waiting: 5s
     operations: 15s
     audit: 55s

@@ -107,7 +107,7 @@ class CookieAuthenticationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"POST, /api/session", "POST, /api/session/refresh", "DELETE, /api/session"})
+    @CsvSource({"POST, /api/session", "DELETE, /api/session"})
     void the_session_is_user_services_and_gets_the_cookies(String method, String path) {
         var client = Client.of(port);
 

@@ -68,6 +68,11 @@ public class ProblemWriter {
         return document(problem, detail, path);
     }
 
+    /// Reports to the [RefusalLog] that a service has refused a client's credentials in a batch.
+    public void refusedInBatch(String path, InetAddress client) {
+        refusals.answered(GatewayProblem.UNAUTHENTICATED, path, client);
+    }
+
     byte[] document(GatewayProblem problem, String detail, String path) {
         return json.writeValueAsBytes(
                 new Document(

@@ -24,6 +24,8 @@ public enum TimeoutProfile {
     /// batch that takes longer costs all waiting entries their place in the queue, so the timeout
     /// has to be longer than a busy service needs.
     ENTRY,
+    /// Batches in which the logins of browsers are renewed.
+    RENEWAL,
     /// Requests with `Prefer: wait`. The seconds that the client asks for are added to the timeout.
     WAITING,
     /// Operators' calls that reach several services.

@@ -1,6 +1,7 @@
 package com.winemall.pages;
 
 import java.util.Map;
+import java.util.Objects;
 import org.springframework.http.MediaType;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
@@ -9,8 +10,8 @@ import reactor.netty.http.server.HttpServerResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Answers the gateway's batches. Each entry goes to the [FakeShop] as the request that it stands
-/// for, so that it is checked against the description of the API.
+/// Answers the gateway's batches. Each entry or renewal goes to the [FakeShop] as the request that
+/// it stands for, so that it is checked against the description of the API.
 final class FakeBatches {
 
     private static final Map<String, String> PATHS =
@@ -37,6 +38,34 @@ final class FakeBatches {
                                 .collectList()
                                 .map(replies -> JSON.writeValueAsBytes(Map.of("replies", replies))))
                 .then();
+    }
+
+    static Mono<Void> renew(HttpServerRequest request, HttpServerResponse response) {
+        var uri = "http://127.0.0.1:" + request.hostPort() + "/api/session/refresh";
+        return response.sendByteArray(
+                        request.receive()
+                                .aggregate()
+                                .asByteArray()
+                                .flatMapIterable(JSON::readTree)
+                                .flatMapSequential(renewal -> renewed(uri, renewal))
+                                .collectList()
+                                .map(JSON::writeValueAsBytes))
+                .then();
+    }
+
+    private static Mono<Map<String, Object>> renewed(String uri, JsonNode renewal) {
+        return SHOP.post()
+                .uri(uri)
+                .cookie("refresh", renewal.get("token").asString())
+                .exchangeToMono(answer -> answer.toEntity(String.class))
+                .map(answer ->
+                        Map.of(
+                                "status",
+                                answer.getStatusCode().value(),
+                                "cookies",
+                                answer.getHeaders().getOrEmpty("Set-Cookie"),
+                                "body",
+                                Objects.toString(answer.getBody(), "")));
     }
 
     private static Mono<Map<String, Object>> reply(String uri, JsonNode entry) {

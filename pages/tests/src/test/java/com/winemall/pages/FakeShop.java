@@ -196,6 +196,7 @@ final class FakeShop {
                                                 "/revocations",
                                                 (_, response) ->
                                                         response.sendString(Mono.just("[]")))
+                                        .post("/batches/renewals", FakeBatches::renew)
                                         .post("/batches/{kind}", FakeBatches::answer)
                                         .route(_ -> true, api))
                         .bindNow();

@@ -21,10 +21,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/auth")
 class AuthController {
 
+    private final RenewLoginsHandler renewals;
     private final LoginHandler handler;
     private final Sessions sessions;
 
-    AuthController(LoginHandler handler, Sessions sessions) {
+    AuthController(RenewLoginsHandler renewals, LoginHandler handler, Sessions sessions) {
+        this.renewals = renewals;
         this.handler = handler;
         this.sessions = sessions;
     }
@@ -40,7 +42,7 @@ class AuthController {
     @SecurityRequirements
     @PostMapping("/refresh")
     TokenPair refresh(@Valid @RequestBody RefreshToken body) {
-        return handler.refresh(body.refreshToken(), false);
+        return renewals.renew(body.refreshToken(), false);
     }
 
     @Operation(summary = "End the login of a refresh token")

@@ -3,49 +3,39 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountBlocked;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.secondfactor.SecondFactors;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.Sessions;
-import com.winemall.user.session.Sessions.Renewal;
 import com.winemall.user.token.AccessTokenIssuer;
 import com.winemall.user.token.AccessTokenIssuer.AccessToken;
-import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Issues tokens for a password or for a refresh token.
+/// Starts logins, and issues their tokens. [RenewLoginsHandler] keeps them alive.
 @Component
 class LoginHandler {
 
     private final PasswordVerifier verifier;
     private final SecondFactors secondFactors;
-    private final Members members;
     private final Sessions sessions;
     private final AccessTokenIssuer accessTokens;
     private final TransactionOperations transaction;
-    private final Clock clock;
 
     LoginHandler(
             PasswordVerifier verifier,
             SecondFactors secondFactors,
-            Members members,
             Sessions sessions,
             AccessTokenIssuer accessTokens,
-            TransactionOperations transaction,
-            Clock clock) {
+            TransactionOperations transaction) {
         this.verifier = verifier;
         this.secondFactors = secondFactors;
-        this.members = members;
         this.sessions = sessions;
         this.accessTokens = accessTokens;
         this.transaction = transaction;
-        this.clock = clock;
     }
 
     /// @throws ProblemException `BAD_CREDENTIALS`, `LOGIN_LOCKED`, `CODE_REQUIRED` or
@@ -65,31 +55,6 @@ class LoginHandler {
         });
     }
 
-    /// @param repeatable see [Sessions#renew]
-    /// @throws ProblemException `BAD_CREDENTIALS` or `REFRESH_REUSED`
-    TokenPair refresh(Secret refreshToken, boolean repeatable) {
-        return switch (sessions.renew(refreshToken, repeatable)) {
-            case Renewal.Renewed(var customerId, var session) -> {
-                var member =
-                        members.findOneById(customerId.value()).orElseThrow(LoginHandler::notValid);
-                // A new password may have been stored since the renewal. An access token with the
-                // member's new version would then escape the revocation.
-                if (sessions.isEndedByNewPassword(session.refreshToken())) {
-                    throw notValid();
-                }
-                if (!session.mayGoOn(member.role(), clock.instant())) {
-                    sessions.end(session.refreshToken());
-                    throw notValid();
-                }
-                yield tokens(member, session);
-            }
-            case Renewal.Reused() ->
-                    throw new ProblemException(
-                            UserProblem.REFRESH_REUSED, "This login has ended; log in again");
-            case Renewal.NotValid() -> throw notValid();
-        };
-    }
-
     /// @param member locked
     TokenPair loginFrom(String provider, Member member) {
         var session = open(AccountBlocked.check(member), provider);
@@ -106,7 +71,7 @@ class LoginHandler {
         return session;
     }
 
-    private TokenPair tokens(Member member, Session session) {
+    TokenPair tokens(Member member, Session session) {
         var accessToken = accessTokens.issue(member, secondFactors.roleOf(member), session);
         return pair(accessToken, session.refreshToken());
     }
@@ -114,13 +79,6 @@ class LoginHandler {
     private static TokenPair pair(AccessToken accessToken, Secret refreshToken) {
         return new TokenPair(
                 accessToken.value(), "Bearer", accessToken.expiresIn().toSeconds(), refreshToken);
-    }
-
-    /// The code is not `UNAUTHENTICATED`, because many clients answer that with another refresh.
-    private static ProblemException notValid() {
-        return new ProblemException(
-                UserProblem.BAD_CREDENTIALS,
-                "The refresh token is unknown, expired or logged out; log in again");
     }
 
     /// The response to a login or a refresh.

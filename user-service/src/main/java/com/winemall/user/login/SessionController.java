@@ -22,11 +22,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(SessionCookies.PATH)
 class SessionController {
 
+    private final RenewLoginsHandler renewals;
     private final LoginHandler handler;
     private final Sessions sessions;
     private final SessionCookies cookies;
 
-    SessionController(LoginHandler handler, Sessions sessions, SessionCookies cookies) {
+    SessionController(
+            RenewLoginsHandler renewals,
+            LoginHandler handler,
+            Sessions sessions,
+            SessionCookies cookies) {
+        this.renewals = renewals;
         this.handler = handler;
         this.sessions = sessions;
         this.cookies = cookies;
@@ -45,7 +51,9 @@ class SessionController {
         cookies.remember(request, response, body.email());
     }
 
-    /// Two tabs may refresh at once, and a response may be lost: neither ends the login.
+    /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The
+    /// gateway collects these requests and sends them to [RenewalBatchController], which answers
+    /// alike.
     @Operation(summary = "Renew the login of a browser")
     @SecurityRequirements
     @PostMapping("/refresh")
@@ -54,7 +62,7 @@ class SessionController {
         try {
             var token =
                     SessionCookies.refreshToken(request).orElseThrow(SessionController::noLogin);
-            cookies.set(request, response, handler.refresh(new Secret(token), true));
+            cookies.set(request, response, renewals.renew(new Secret(token), true));
         } catch (ProblemException refused) {
             SessionCookies.clear(request, response);
             throw refused;

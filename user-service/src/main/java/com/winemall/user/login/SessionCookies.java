@@ -14,6 +14,7 @@ import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.springframework.http.HttpHeaders;
@@ -42,14 +43,14 @@ class SessionCookies {
     }
 
     static Optional<String> refreshToken(HttpServletRequest request) {
-        return value(request, secureName(request, "refresh"));
+        return value(request, secureName(request.isSecure(), "refresh"));
     }
 
     /// Returns the key under which wrong passwords are counted, which is normally the client's
     /// network. A browser from which the member has logged in before has its own key, so that an
     /// attacker in the same network does not slow down the owner.
     String client(HttpServletRequest request, String email) {
-        return value(request, secureName(request, "browser"))
+        return value(request, secureName(request.isSecure(), "browser"))
                 .filter(browser -> isKnown(browser, email))
                 .orElseGet(() -> ClientNetwork.of(request));
     }
@@ -58,7 +59,7 @@ class SessionCookies {
     void remember(HttpServletRequest request, HttpServletResponse response, String email) {
         var id = RandomToken.next().value();
         var browser = id + "." + signature(id, email);
-        add(request, response, hidden(request, "browser", browser, BROWSER_LIFETIME));
+        add(response, hidden(request.isSecure(), "browser", browser, BROWSER_LIFETIME));
     }
 
     private boolean isKnown(String browser, String email) {
@@ -79,78 +80,87 @@ class SessionCookies {
     }
 
     void set(HttpServletRequest request, HttpServletResponse response, TokenPair tokens) {
-        var accessLifetime = Duration.ofSeconds(tokens.expiresIn());
-        var expiry = clock.instant().plus(accessLifetime).getEpochSecond();
-        add(
-                request,
-                response,
-                ofHost(request, "access", tokens.accessToken().value(), accessLifetime));
-        add(
-                request,
-                response,
-                hidden(request, "refresh", tokens.refreshToken().value(), Sessions.TOKEN_LIFETIME));
-        add(request, response, session("" + expiry, Sessions.TOKEN_LIFETIME));
+        of(tokens, request.isSecure()).forEach(cookie -> add(response, cookie));
     }
 
     static void clear(HttpServletRequest request, HttpServletResponse response) {
-        add(request, response, ofHost(request, "access", "", Duration.ZERO));
-        add(request, response, hidden(request, "refresh", "", Duration.ZERO));
-        add(request, response, session("", Duration.ZERO));
+        cleared(request.isSecure()).forEach(cookie -> add(response, cookie));
+    }
+
+    /// Returns the values of `Set-Cookie` that give a browser these tokens.
+    List<String> of(TokenPair tokens, boolean https) {
+        var accessLifetime = Duration.ofSeconds(tokens.expiresIn());
+        var expiry = clock.instant().plus(accessLifetime).getEpochSecond();
+        return List.of(
+                ofHost(https, "access", tokens.accessToken().value(), accessLifetime),
+                hidden(https, "refresh", tokens.refreshToken().value(), Sessions.TOKEN_LIFETIME),
+                session(https, "" + expiry, Sessions.TOKEN_LIFETIME));
+    }
+
+    /// Returns the values of `Set-Cookie` that remove a browser's tokens.
+    static List<String> cleared(boolean https) {
+        return List.of(
+                ofHost(https, "access", "", Duration.ZERO),
+                hidden(https, "refresh", "", Duration.ZERO),
+                session(https, "", Duration.ZERO));
     }
 
     /// Returns the token for [PendingLogins]. Like the access token, it is in a `__Host-` cookie,
     /// which no other host of the domain can set.
     static Optional<Secret> pending(HttpServletRequest request) {
-        return value(request, hostName(request, "pending")).map(Secret::new);
+        return value(request, hostName(request.isSecure(), "pending")).map(Secret::new);
     }
 
     static void setPending(HttpServletRequest request, HttpServletResponse response, Secret token) {
-        add(request, response, ofHost(request, "pending", token.value(), PendingLogins.LIFETIME));
+        add(response, ofHost(request.isSecure(), "pending", token.value(), PendingLogins.LIFETIME));
     }
 
     static void clearPending(HttpServletRequest request, HttpServletResponse response) {
-        add(request, response, ofHost(request, "pending", "", Duration.ZERO));
+        add(response, ofHost(request.isSecure(), "pending", "", Duration.ZERO));
     }
 
-    private static ResponseCookieBuilder ofHost(
-            HttpServletRequest request, String name, String value, Duration lifetime) {
-        return ResponseCookie.from(hostName(request, name), value)
-                .path("/")
-                .maxAge(lifetime)
-                .httpOnly(true);
+    private static String ofHost(boolean https, String name, String value, Duration lifetime) {
+        return cookie(https, hostName(https, name), value, lifetime)
+                .httpOnly(true)
+                .build()
+                .toString();
     }
 
-    private static String hostName(HttpServletRequest request, String name) {
-        return request.isSecure() ? "__Host-" + name : name;
+    private static String hostName(boolean https, String name) {
+        return https ? "__Host-" + name : name;
     }
 
     /// Builds a cookie that scripts cannot read, and that the browser sends only to [#PATH].
-    private static ResponseCookieBuilder hidden(
-            HttpServletRequest request, String name, String value, Duration lifetime) {
-        return ResponseCookie.from(secureName(request, name), value)
+    private static String hidden(boolean https, String name, String value, Duration lifetime) {
+        return cookie(https, secureName(https, name), value, lifetime)
                 .path(PATH)
+                .httpOnly(true)
+                .build()
+                .toString();
+    }
+
+    private static String session(boolean https, String expiry, Duration lifetime) {
+        return cookie(https, "session", expiry, lifetime).build().toString();
+    }
+
+    private static ResponseCookieBuilder cookie(
+            boolean https, String name, String value, Duration lifetime) {
+        return ResponseCookie.from(name, value)
+                .path("/")
                 .maxAge(lifetime)
-                .httpOnly(true);
+                .secure(https)
+                .sameSite("Strict");
     }
 
-    private static ResponseCookieBuilder session(String expiry, Duration lifetime) {
-        return ResponseCookie.from("session", expiry).path("/").maxAge(lifetime);
-    }
-
-    private static String secureName(HttpServletRequest request, String name) {
-        return request.isSecure() ? "__Secure-" + name : name;
+    private static String secureName(boolean https, String name) {
+        return https ? "__Secure-" + name : name;
     }
 
     private static Optional<String> value(HttpServletRequest request, String name) {
         return Optional.ofNullable(WebUtils.getCookie(request, name)).map(Cookie::getValue);
     }
 
-    private static void add(
-            HttpServletRequest request,
-            HttpServletResponse response,
-            ResponseCookieBuilder cookie) {
-        response.addHeader(
-                HttpHeaders.SET_COOKIE,
-                cookie.secure(request.isSecure()).sameSite("Strict").build().toString());
+    private static void add(HttpServletResponse response, String cookie) {
+        response.addHeader(HttpHeaders.SET_COOKIE, cookie);
     }
 }

@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.jdbc.SqlArrays;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.timer.KeepsRows;
@@ -11,11 +12,18 @@ import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,36 +91,50 @@ public class Sessions implements KeepsRows {
         return new Session(loginId, now, now, provider, token);
     }
 
-    /// Exchanges a refresh token for its successor. A refusal is returned and not thrown, because
-    /// the transaction must commit if it has ended the login.
+    /// Exchanges refresh tokens for their successors, with the same few statements for any number
+    /// of them. A refusal is returned and not thrown, because the transaction must commit if it has
+    /// ended a login.
     ///
-    /// @param repeatable whether the login's last spent token still gets its successor for a while,
-    ///   for clients that did not receive the response
-    @Transactional
-    public Renewal renew(Secret token, boolean repeatable) {
+    /// @return one result for each use
+    @Transactional(propagation = Propagation.MANDATORY)
+    public List<Renewal> renew(List<Use> uses) {
         var now = clock.instant();
-        var found = find(token, " for update of token");
-        if (found == null) {
-            return new Renewal.NotValid();
-        }
-        var successor = successorOf(token);
-        if (found.spentAt() == null) {
-            if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
-                return found.endedBecause() == Reason.REUSED
-                        ? new Renewal.Reused()
-                        : new Renewal.NotValid();
+        var tokens = find(uses.stream().map(Use::token).toList(), " for update of token");
+        // This needs a statement of its own, because the statement that waited for a row's lock
+        // does not see what the other transaction has inserted.
+        var successors =
+                find(
+                        tokens.entrySet().stream()
+                                .filter(it -> it.getValue().spentAt() != null)
+                                .map(it -> successorOf(it.getKey()))
+                                .toList(),
+                        "");
+        Map<Secret, Secret> exchanges = new HashMap<>();
+        List<Renewal> renewals = new ArrayList<>();
+        for (var use : uses) {
+            var found = tokens.get(use.token());
+            var successor = successorOf(use.token());
+            if (found == null) {
+                renewals.add(new Renewal.NotValid());
+            } else if (found.spentAt() != null) {
+                boolean isRepeat = found.isRepeatedBy(use, successors.get(successor), now);
+                renewals.add(isRepeat ? found.renewedBy(successor, now) : reused(found));
+            } else if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
+                renewals.add(found.refusal());
+            } else {
+                boolean isFirst = exchanges.put(use.token(), successor) == null;
+                renewals.add(
+                        isFirst || use.repeatable()
+                                ? found.renewedBy(successor, now)
+                                : reused(found));
             }
-            spend(token, now);
-            addToken(found.loginId(), successor, now);
-            return found.renewedBy(successor, now);
         }
-        if (repeatable
-                && found.endedBecause() == null
-                && found.spentAt().plus(REPEATABLE_FOR).isAfter(now)
-                && isUnspent(successor)) {
-            return found.renewedBy(successor, now);
-        }
-        if (end("id = :key", found.loginId(), Reason.REUSED)) {
+        exchange(exchanges, now);
+        return renewals;
+    }
+
+    private Renewal reused(Found found) {
+        if (found.endedBecause() == null && end("id = :key", found.loginId(), Reason.REUSED)) {
             log.atWarn()
                     .addKeyValue("customerId", found.customerId())
                     .log("refresh token reused; login ended");
@@ -120,10 +142,21 @@ public class Sessions implements KeepsRows {
         return new Renewal.Reused();
     }
 
+    /// Ends a login that [may not go on][Session#mayGoOn].
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void expire(CustomerId customerId, Session session) {
+        if (end("id = :key", session.id(), Reason.LOGGED_OUT)) {
+            log.atInfo()
+                    .addKeyValue("customerId", customerId)
+                    .addKeyValue("loginId", session.id())
+                    .log("login expired");
+        }
+    }
+
     /// Ends the login of a refresh token, if there is one.
     @Transactional
     public void end(Secret token) {
-        var found = find(token, "");
+        var found = find(List.of(token), "").get(token);
         if (found != null && end("id = :key", found.loginId(), Reason.LOGGED_OUT)) {
             SecurityLog.about(found.customerId())
                     .addKeyValue("loginId", found.loginId())
@@ -131,10 +164,17 @@ public class Sessions implements KeepsRows {
         }
     }
 
-    /// Whether a new password has ended the login of this refresh token.
-    public boolean isEndedByNewPassword(Secret token) {
-        var found = find(token, "");
-        return found == null || found.endedBecause() == Reason.PASSWORD_CHANGED;
+    /// Returns the ids of those logins that a new password has ended.
+    public Set<UUID> endedByNewPassword(List<Session> logins) {
+        return jdbc.sql(
+                        """
+                        select id
+                        from refresh_family
+                        where id = any(:ids::uuid[]) and ended_because = 'PASSWORD_CHANGED'
+                        """)
+                .param("ids", SqlArrays.texts(logins, Session::id))
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .set();
     }
 
     /// Ends all logins of a member whose password changes, and revokes their access tokens.
@@ -229,35 +269,57 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                 > 0;
     }
 
+    /// Returns the known ones among the tokens. The rows are sorted, so that all batches lock them
+    /// in the same order.
+    ///
     /// @param lock appended to the query
-    private @Nullable Found find(Secret token, String lock) {
-        return jdbc.sql(
+    private Map<Secret, Found> find(List<Secret> tokens, String lock) {
+        Map<Secret, Found> found = new HashMap<>();
+        if (tokens.isEmpty()) {
+            return found;
+        }
+        jdbc.sql(
                         """
-                        select family.id as login_id, family.customer_id, family.ended_because,
+                        select wanted.place, family.id, family.customer_id, family.ended_because,
                                family.provider, family.created_at, token.spent_at, token.expires_at
-                        from refresh_token token
+                        from unnest(:hashes::bytea[]) with ordinality wanted (token_hash, place)
+                        join refresh_token token on token.token_hash = wanted.token_hash
                         join refresh_family family on family.id = token.family_id
-                        where token.token_hash = :hash
+                        order by token.token_hash
                         """
                                 + lock)
-                .param("hash", Sha256.of(token.value()))
-                .query(Found.class)
-                .optional()
-                .orElse(null);
+                .param("hashes", SqlArrays.bytes(tokens, Sessions::hashOf))
+                .query(row -> {
+                    found.put(tokens.get(row.getInt("place") - 1), Found.in(row));
+                });
+        return found;
     }
 
-    private void spend(Secret token, Instant now) {
-        jdbc.sql("update refresh_token set spent_at = :now where token_hash = :hash")
-                .param("hash", Sha256.of(token.value()))
+    /// Spends locked tokens, and stores the successor of each.
+    private void exchange(Map<Secret, Secret> successors, Instant now) {
+        var pairs = List.copyOf(successors.entrySet());
+        jdbc.sql(
+                        """
+                        with spent as (
+                            update refresh_token token
+                            set spent_at = :now
+                            from unnest(:hashes::bytea[], :successors::bytea[])
+                                 used (token_hash, successor)
+                            where token.token_hash = used.token_hash
+                            returning used.successor, token.family_id)
+                        insert into refresh_token (token_hash, family_id, issued_at, expires_at)
+                        select successor, family_id, :now, :expiresAt
+                        from spent
+                        """)
+                .param("hashes", SqlArrays.bytes(pairs, it -> hashOf(it.getKey())))
+                .param("successors", SqlArrays.bytes(pairs, it -> hashOf(it.getValue())))
                 .param("now", utc(now))
+                .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
                 .update();
     }
 
-    /// This needs a statement of its own, because the statement that waited for the row's lock does
-    /// not see what the other transaction has inserted.
-    private boolean isUnspent(Secret token) {
-        var found = find(token, "");
-        return found != null && found.spentAt() == null;
+    private static byte[] hashOf(Secret token) {
+        return Sha256.of(token.value());
     }
 
     /// The successor is derived from the token, so that a repeated request gets the same one
@@ -273,12 +335,20 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                         insert into refresh_token (token_hash, family_id, issued_at, expires_at)
                         values (:hash, :family, :now, :expiresAt)
                         """)
-                .param("hash", Sha256.of(token.value()))
+                .param("hash", hashOf(token))
                 .param("family", loginId)
                 .param("now", utc(now))
                 .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
                 .update();
     }
+
+    /// A request to renew a login.
+    ///
+    /// @param repeatable whether the login's last spent token still gets its successor for a while,
+    ///   for clients that did not receive the response
+    /// @param waited how long the shop has kept the request waiting, which does not count towards
+    ///   that while
+    public record Use(Secret token, boolean repeatable, Duration waited) {}
 
     /// The result of using a refresh token.
     public sealed interface Renewal {
@@ -308,6 +378,33 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
             Instant createdAt,
             @Nullable Instant spentAt,
             Instant expiresAt) {
+
+        static Found in(ResultSet row) throws SQLException {
+            var reason = row.getString("ended_because");
+            var spentAt = row.getObject("spent_at", OffsetDateTime.class);
+            return new Found(
+                    row.getObject("id", UUID.class),
+                    new CustomerId(row.getObject("customer_id", UUID.class)),
+                    reason == null ? null : Reason.valueOf(reason),
+                    row.getString("provider"),
+                    row.getObject("created_at", OffsetDateTime.class).toInstant(),
+                    spentAt == null ? null : spentAt.toInstant(),
+                    row.getObject("expires_at", OffsetDateTime.class).toInstant());
+        }
+
+        /// Whether this use only repeats the request that has spent the token.
+        boolean isRepeatedBy(Use use, @Nullable Found successor, Instant now) {
+            return use.repeatable()
+                    && endedBecause == null
+                    && spentAt != null
+                    && spentAt.plus(REPEATABLE_FOR).isAfter(now.minus(use.waited()))
+                    && successor != null
+                    && successor.spentAt() == null;
+        }
+
+        Renewal refusal() {
+            return endedBecause == Reason.REUSED ? new Renewal.Reused() : new Renewal.NotValid();
+        }
 
         Renewal renewedBy(Secret successor, Instant now) {
             return new Renewal.Renewed(

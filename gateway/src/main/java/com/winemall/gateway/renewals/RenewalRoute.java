@@ -1,0 +1,93 @@
+package com.winemall.gateway.renewals;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.gateway.problem.GatewayProblem;
+import com.winemall.gateway.problem.ProblemWriter;
+import com.winemall.gateway.ratelimit.Budget;
+import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.RateLimiter;
+import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import com.winemall.gateway.ratelimit.RateLimiter.Permit;
+import com.winemall.gateway.renewals.RenewalQueue.Reply;
+import com.winemall.gateway.server.DirectExchange;
+import com.winemall.gateway.server.DirectRoute;
+import java.util.regex.Pattern;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Answers a browser that renews its login, as nearly every visitor of a release does on arrival.
+@Component
+class RenewalRoute implements DirectRoute {
+
+    private static final String PATH = "/api/session/refresh";
+    private static final int WAITING_MAX = 20_000;
+    private static final int WAITING_PER_ADDRESS = 1_000;
+
+    /// Only a cookie of this form gets into a batch, so that it cannot spoil the other renewals.
+    private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,64}");
+
+    private final ProblemWriter problems;
+    private final RenewalQueue queue;
+    private final RateLimiter limits;
+    private final Budget places;
+
+    RenewalRoute(ProblemWriter problems, RenewalQueue queue, RateLimiter limits, Budgets budgets) {
+        this.problems = problems;
+        this.queue = queue;
+        this.limits = limits;
+        this.places = budgets.create("renewals", WAITING_MAX, WAITING_PER_ADDRESS);
+    }
+
+    @Override
+    public String name() {
+        return PATH;
+    }
+
+    @Override
+    public boolean matches(HttpMethod method, String rawPath) {
+        return method.equals(HttpMethod.POST) && rawPath.equals(PATH);
+    }
+
+    /// The ordinary rate limit applies and not that of passwords, because a refresh token cannot be
+    /// guessed, and many customers share the address of their mobile carrier.
+    @Override
+    public Mono<Void> answer(DirectExchange exchange) {
+        var client = new Client(null, exchange.address());
+        if (limits.acquireLocally(false, client) instanceof Permit.Later(var delay)) {
+            return exchange.tooManyRequests(delay);
+        }
+        if (!exchange.isSameOrigin()) {
+            return exchange.refuse(
+                    GatewayProblem.FORBIDDEN,
+                    "Cookies are accepted only with requests from the shop's own pages");
+        }
+        return Mono.fromFuture(
+                        queue.add(tokenOf(exchange), exchange.isHttps(), places.take(client, 1)))
+                .flatMap(reply ->
+                        reply.map(it -> send(it, exchange)).orElseGet(exchange::unavailable));
+    }
+
+    /// Returns an empty string if there is no token. user-service refuses it and clears the
+    /// cookies.
+    private static String tokenOf(DirectExchange exchange) {
+        var cookie = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
+        return cookie != null && TOKEN.matcher(cookie).matches() ? cookie : "";
+    }
+
+    private Mono<Void> send(Reply reply, DirectExchange exchange) {
+        if (reply.status() == GatewayProblem.UNAUTHENTICATED.status()) {
+            problems.refusedInBatch(PATH, exchange.address());
+        }
+        var headers = exchange.responseHeaders();
+        headers.setCacheControl("no-store");
+        reply.cookies().forEach(cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie));
+        if (!reply.body().isEmpty()) {
+            headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
+        }
+        return exchange.send(reply.status(), reply.body().getBytes(UTF_8));
+    }
+}

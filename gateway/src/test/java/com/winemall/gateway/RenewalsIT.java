@@ -1,0 +1,147 @@
+package com.winemall.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+
+@GatewayTest
+@Tag("slow")
+class RenewalsIT {
+
+    private static final String PATH = "/api/session/refresh";
+    private static final String BATCHES = "/batches/renewals";
+
+    private final List<JsonNode> batches = new CopyOnWriteArrayList<>();
+    private final int port;
+
+    RenewalsIT(@LocalServerPort int port) {
+        this.port = port;
+    }
+
+    @BeforeEach
+    void answerBatches() {
+        FakeBackends.USERS.script(
+                BATCHES,
+                batch -> {
+                    batches.add(batch);
+                    return Mono.just(batch.valueStream().map(RenewalsIT::replyTo).toList());
+                });
+    }
+
+    @AfterEach
+    void forget() {
+        FakeBackends.USERS.forgetScripts();
+    }
+
+    @Test
+    void a_crowd_behind_one_address_shares_batches_and_each_browser_gets_its_own_cookies() {
+        var responses = renewAtOnce(Client.of(port), 30);
+
+        for (int i = 0; i < responses.size(); i++) {
+            assertThat(responses.get(i).status()).isEqualTo(204);
+            assertThat(responses.get(i).header("Set-Cookie"))
+                    .isEqualTo("refresh=after-" + i + ", https=false");
+            assertThat(responses.get(i).header("Cache-Control")).isEqualTo("no-store");
+        }
+        assertThat(batches).hasSizeLessThan(30);
+        assertThat(batches.stream().flatMap(JsonNode::valueStream))
+                .hasSize(30)
+                .anyMatch(renewal -> renewal.get("waitedMillis").asLong() > 0);
+    }
+
+    @Test
+    void an_address_has_a_rate_limit() {
+        var responses = renewAtOnce(Client.of(port), 80);
+
+        assertThat(responses).extracting(Client.Response::status).containsOnly(204, 429);
+        assertThat(renew(Client.of(port), "other").status()).isEqualTo(204);
+    }
+
+    @Test
+    void over_https_only_the_secure_cookie_counts() {
+        var response =
+                Client.of(port)
+                        .post(
+                                PATH,
+                                "Cookie",
+                                "refresh=plain; __Secure-refresh=secure",
+                                "X-Forwarded-Proto",
+                                "https",
+                                "Sec-Fetch-Site",
+                                "same-origin");
+
+        assertThat(response.header("Set-Cookie")).isEqualTo("refresh=after-secure, https=true");
+    }
+
+    @Test
+    void another_site_cannot_renew_a_login() {
+        var response =
+                Client.of(port).post(PATH, "Cookie", "refresh=r", "Sec-Fetch-Site", "cross-site");
+
+        assertThat(response.status()).isEqualTo(403);
+        assertThat(batches).isEmpty();
+    }
+
+    @Test
+    void a_cookie_that_is_no_token_is_left_out_and_the_refusal_is_passed_on() {
+        var response = renew(Client.of(port), "x".repeat(65));
+
+        assertThat(response.status()).isEqualTo(401);
+        assertThat(response.code()).isEqualTo("BAD_CREDENTIALS");
+        assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+        assertThat(response.header("Set-Cookie")).isEqualTo("refresh=");
+    }
+
+    @Test
+    void failed_batches_leave_the_cookies_alone_and_do_not_stop_the_queue() {
+        FakeBackends.USERS.script(BATCHES, _ -> Mono.just(List.of()));
+
+        for (int i = 0; i < 5; i++) {
+            var response = renew(Client.of(port), "r");
+            assertThat(response.status()).isEqualTo(503);
+            assertThat(response.header("Set-Cookie")).isEmpty();
+        }
+
+        answerBatches();
+        assertThat(renew(Client.of(port), "r").status()).isEqualTo(204);
+    }
+
+    private static List<Client.Response> renewAtOnce(Client client, int browsers) {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var sent =
+                    IntStream.range(0, browsers)
+                            .mapToObj(i ->
+                                    CompletableFuture.supplyAsync(
+                                            () -> renew(client, "" + i), threads))
+                            .toList();
+            return sent.stream().map(CompletableFuture::join).toList();
+        }
+    }
+
+    private static Client.Response renew(Client client, String token) {
+        return client.post(PATH, "Cookie", "refresh=" + token, "Sec-Fetch-Site", "same-origin");
+    }
+
+    private static Reply replyTo(JsonNode renewal) {
+        var token = renewal.get("token").asString();
+        return token.isEmpty()
+                ? new Reply(401, List.of("refresh="), "{\"code\":\"BAD_CREDENTIALS\"}")
+                : new Reply(
+                        204,
+                        List.of("refresh=after-" + token, "https=" + renewal.get("https")),
+                        "");
+    }
+
+    private record Reply(int status, List<String> cookies, String body) {}
+}

@@ -1,0 +1,128 @@
+package com.winemall.user.login;
+
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.UserProblem;
+import com.winemall.user.login.LoginHandler.TokenPair;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import com.winemall.user.session.Sessions;
+import com.winemall.user.session.Sessions.Renewal;
+import com.winemall.user.session.Sessions.Use;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Issues new tokens for refresh tokens. Any number of renewals share one transaction (ADR 77).
+@Component
+class RenewLoginsHandler {
+
+    /// The code is not `UNAUTHENTICATED`, because many clients answer that with another refresh.
+    private static final Outcome NOT_VALID =
+            new Outcome.Refused(
+                    UserProblem.BAD_CREDENTIALS,
+                    "The refresh token is unknown, expired or logged out; log in again");
+
+    private static final Outcome REUSED =
+            new Outcome.Refused(UserProblem.REFRESH_REUSED, "This login has ended; log in again");
+
+    private final Sessions sessions;
+    private final Members members;
+    private final LoginHandler logins;
+    private final TransactionOperations transaction;
+
+    RenewLoginsHandler(
+            Sessions sessions,
+            Members members,
+            LoginHandler logins,
+            TransactionOperations transaction) {
+        this.sessions = sessions;
+        this.members = members;
+        this.logins = logins;
+        this.transaction = transaction;
+    }
+
+    /// Renews one login.
+    ///
+    /// @param repeatable see [Use]
+    /// @throws ProblemException `BAD_CREDENTIALS` or `REFRESH_REUSED`
+    TokenPair renew(Secret refreshToken, boolean repeatable) {
+        return switch (renew(List.of(new Use(refreshToken, repeatable, Duration.ZERO)))
+                .getFirst()) {
+            case Outcome.Issued(var tokens) -> tokens;
+            case Outcome.Refused(var problem, var detail) ->
+                    throw new ProblemException(problem, detail);
+        };
+    }
+
+    /// Returns one outcome for each use. The access tokens are signed after the commit, so that no
+    /// connection is held meanwhile.
+    List<Outcome> renew(List<Use> uses) {
+        var batch =
+                transaction.execute(_ -> {
+                    var renewals = sessions.renew(uses);
+                    return new Batch(renewals, membersWhoGoOn(renewals));
+                });
+        return batch.renewals().stream().map(it -> outcome(it, batch.membersByLogin())).toList();
+    }
+
+    /// Returns the member of each login that may get an access token, by the login's id. Logins
+    /// that are too old are ended.
+    private Map<UUID, Member> membersWhoGoOn(List<Renewal> renewals) {
+        var renewed =
+                renewals.stream()
+                        .filter(Renewal.Renewed.class::isInstance)
+                        .map(Renewal.Renewed.class::cast)
+                        .toList();
+        var ids = renewed.stream().map(it -> it.customerId().value()).toList();
+        var byId =
+                members.findAllById(ids).stream().collect(Collectors.toMap(Member::id, it -> it));
+        // A new password may have been stored before the members were read. An access token with
+        // the member's new version would then escape the revocation.
+        var ended =
+                sessions.endedByNewPassword(
+                        renewed.stream().map(Renewal.Renewed::session).toList());
+        Map<UUID, Member> byLogin = new HashMap<>();
+        for (var renewal : renewed) {
+            var session = renewal.session();
+            var member = byId.get(renewal.customerId());
+            if (member == null || ended.contains(session.id())) {
+                continue;
+            }
+            if (session.mayGoOn(member.role(), session.renewedAt())) {
+                byLogin.put(session.id(), member);
+            } else {
+                sessions.expire(member.id(), session);
+            }
+        }
+        return byLogin;
+    }
+
+    private Outcome outcome(Renewal renewal, Map<UUID, Member> membersByLogin) {
+        return switch (renewal) {
+            case Renewal.Renewed(_, var session) -> {
+                var member = membersByLogin.get(session.id());
+                yield member == null
+                        ? NOT_VALID
+                        : new Outcome.Issued(logins.tokens(member, session));
+            }
+            case Renewal.Reused() -> REUSED;
+            case Renewal.NotValid() -> NOT_VALID;
+        };
+    }
+
+    private record Batch(List<Renewal> renewals, Map<UUID, Member> membersByLogin) {}
+
+    sealed interface Outcome {
+
+        record Issued(TokenPair tokens) implements Outcome {}
+
+        record Refused(Problem problem, String detail) implements Outcome {}
+    }
+}

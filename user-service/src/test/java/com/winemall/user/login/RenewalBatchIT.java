@@ -1,0 +1,138 @@
+package com.winemall.user.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.secret.Sha256;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
+import com.winemall.user.Api;
+import com.winemall.user.AtOnce;
+import com.winemall.user.UserServiceTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+@UserServiceTest
+@Tag("slow")
+class RenewalBatchIT {
+
+    private final Api api;
+    private final TestClock clock;
+    private final JdbcClient jdbc;
+
+    RenewalBatchIT(Api api, TestClock clock, JdbcClient jdbc) {
+        this.api = api;
+        this.clock = clock;
+        this.jdbc = jdbc;
+    }
+
+    @Test
+    void each_renewal_of_a_batch_gets_its_own_answer() {
+        var anna = api.aMember();
+        var bert = api.aMember();
+        var robbed = api.aMember();
+        api.refresh(robbed.refreshToken());
+        clock.advance(Duration.ofSeconds(30));
+
+        var replies =
+                renew(
+                        0,
+                        List.of(
+                                anna.refreshToken(),
+                                "",
+                                robbed.refreshToken(),
+                                bert.refreshToken(),
+                                anna.refreshToken()));
+
+        assertThat(outcomes(replies))
+                .containsExactly("204", "401 BAD_CREDENTIALS", "401 REFRESH_REUSED", "204", "204");
+        assertThat(memberOf(replies.get(0))).isEqualTo(anna.id());
+        assertThat(memberOf(replies.get(3))).isEqualTo(bert.id());
+        assertThat(successorIn(replies.get(4))).isEqualTo(successorIn(replies.get(0)));
+        assertThat(successorIn(replies.get(2))).isEmpty();
+        assertThat(api.isRevoked(robbed.accessToken())).isTrue();
+        assertThat(memberOf(renew(0, List.of(successorIn(replies.get(3)))).get(0)))
+                .isEqualTo(bert.id());
+    }
+
+    @Test
+    void the_wait_at_the_gateway_does_not_make_a_repeat_look_like_theft() {
+        var token = List.of(api.aMember().refreshToken());
+        renew(0, token);
+        clock.advance(Duration.ofSeconds(45));
+
+        assertThat(outcomes(renew(16_000, token))).containsExactly("204");
+        assertThat(outcomes(renew(15_000, token))).containsExactly("401 REFRESH_REUSED");
+    }
+
+    @Test
+    void batches_with_the_same_tokens_at_once_end_no_login() {
+        var tokens = Stream.generate(() -> api.aMember().refreshToken()).limit(3).toList();
+
+        var batches = AtOnce.run(6, i -> renew(0, i % 2 == 0 ? tokens : tokens.reversed()));
+
+        assertThat(batches).flatMap(RenewalBatchIT::outcomes).hasSize(18).containsOnly("204");
+    }
+
+    @Test
+    void a_renewal_that_cannot_be_stored_fails_alone_and_keeps_its_cookies() {
+        var faulty = api.aMember().refreshToken();
+        api.refresh(faulty);
+        // Its successor exists already, so it cannot be inserted again.
+        jdbc.sql("update refresh_token set spent_at = null where token_hash = :hash")
+                .param("hash", Sha256.of(faulty))
+                .update();
+
+        var replies = renew(0, List.of(faulty, api.aMember().refreshToken()));
+
+        assertThat(outcomes(replies)).containsExactly("500 INTERNAL_ERROR", "204");
+        assertThat(replies.get(0).get("cookies")).isEmpty();
+    }
+
+    @Test
+    void a_batch_needs_the_service_key() {
+        assertThat(api.post("/batches/renewals", List.of()).status()).isEqualTo(401);
+    }
+
+    private JsonNode renew(long waitedMillis, List<String> tokens) {
+        var batch =
+                tokens.stream()
+                        .map(it -> Map.of("token", it, "https", true, "waitedMillis", waitedMillis))
+                        .toList();
+        return api.post("/batches/renewals", batch, ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                .json();
+    }
+
+    private static List<String> outcomes(JsonNode replies) {
+        return replies.valueStream()
+                .map(reply -> {
+                    var problem = JsonMapper.shared().readTree(reply.get("body").asString());
+                    return (reply.get("status") + " " + problem.path("code").asString("")).strip();
+                })
+                .toList();
+    }
+
+    private String memberOf(JsonNode reply) {
+        return api.get("/api/users/me", Api.bearer(cookie(reply, "__Host-access"))).text("id");
+    }
+
+    private static String successorIn(JsonNode reply) {
+        return cookie(reply, "__Secure-refresh");
+    }
+
+    private static String cookie(JsonNode reply, String name) {
+        return reply.get("cookies")
+                .valueStream()
+                .map(cookie -> cookie.asString().split("[=;]", 3))
+                .filter(parts -> parts[0].equals(name))
+                .findFirst()
+                .orElseThrow()[1];
+    }
+}
