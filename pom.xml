@@ -71,6 +71,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <altcha.version>1.3.0</altcha.version>
     <jsoup.version>1.23.1</jsoup.version>
+    <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <zxing.version>3.5.4</zxing.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
 

@@ -6517,6 +6517,40 @@ paths:
       summary: Link a provider's login to an existing account
       tags:
       - Provider
+  /api/session/passkey:
+    post:
+      operationId: passkeyLogin
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PasskeyAssertion"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Log a browser in with a passkey
+      tags:
+      - Passkey
+  /api/session/passkey/challenge:
+    post:
+      operationId: passkeyBeginLogin
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PasskeyChallenge"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Begin a login with a passkey
+      tags:
+      - Passkey
   /api/session/providers/{id}:
     post:
       operationId: providerBeginAtProvider
@@ -7707,6 +7741,88 @@ paths:
       summary: List the member's logins
       tags:
       - Member
+  /api/users/me/passkeys:
+    get:
+      operationId: passkeyList
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Passkey"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the member's passkeys
+      tags:
+      - Passkey
+    post:
+      operationId: passkeyAdd
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewPasskey"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Passkey"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Add a passkey
+      tags:
+      - Passkey
+  /api/users/me/passkeys/challenge:
+    post:
+      operationId: passkeyBeginAdding
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PasskeyProof"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PasskeyOptions"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Begin to add a passkey
+      tags:
+      - Passkey
+  /api/users/me/passkeys/{id}:
+    delete:
+      operationId: passkeyRemove
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PasskeyRemoval"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Remove a passkey
+      tags:
+      - Passkey
   /api/users/me/providers:
     get:
       operationId: providerProviderLinks
@@ -11729,6 +11845,22 @@ components:
           - RESERVE
       required:
       - lines
+    NewPasskey:
+      type: object
+      properties:
+        attestationObject:
+          type: string
+        challenge:
+          type: string
+        clientDataJSON:
+          type: string
+        name:
+          type: string
+      required:
+      - attestationObject
+      - challenge
+      - clientDataJSON
+      - name
     NewProduct:
       type: object
       properties:
@@ -12906,6 +13038,93 @@ components:
       - orders
       - quantity
       - wished
+    Passkey:
+      type: object
+      properties:
+        createdAt:
+          type: string
+          format: date-time
+        credentialId:
+          type: string
+        id:
+          type: string
+          format: uuid
+        lastUsedAt:
+          type: string
+          format: date-time
+        name:
+          type: string
+      required:
+      - createdAt
+      - credentialId
+      - id
+      - name
+    PasskeyAssertion:
+      type: object
+      properties:
+        authenticatorData:
+          type: string
+        challenge:
+          type: string
+        clientDataJSON:
+          type: string
+        credentialId:
+          type: string
+        signature:
+          type: string
+        userHandle:
+          type: string
+      required:
+      - authenticatorData
+      - challenge
+      - clientDataJSON
+      - credentialId
+      - signature
+      - userHandle
+    PasskeyChallenge:
+      type: object
+      properties:
+        challenge:
+          type: string
+        rpId:
+          type: string
+      required:
+      - challenge
+      - rpId
+    PasskeyOptions:
+      type: object
+      properties:
+        algorithms:
+          type: array
+          items:
+            type: integer
+            format: int64
+        challenge:
+          type: string
+        rpId:
+          type: string
+        userHandle:
+          type: string
+      required:
+      - algorithms
+      - challenge
+      - rpId
+      - userHandle
+    PasskeyProof:
+      type: object
+      properties:
+        code:
+          type: string
+          format: password
+        password:
+          type: string
+          format: password
+    PasskeyRemoval:
+      type: object
+      properties:
+        password:
+          type: string
+          format: password
     Password:
       type: object
       properties:

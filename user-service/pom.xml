@@ -66,6 +66,12 @@
       <artifactId>spring-security-oauth2-client</artifactId>
     </dependency>
     <dependency>
+      <!-- Verifies passkeys. -->
+      <groupId>com.webauthn4j</groupId>
+      <artifactId>webauthn4j-core</artifactId>
+      <version>${webauthn4j.version}</version>
+    </dependency>
+    <dependency>
       <!-- Recognises common passwords. -->
       <groupId>com.nulab-inc</groupId>
       <artifactId>zxcvbn</artifactId>

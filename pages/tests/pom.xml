@@ -83,6 +83,12 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <dependency>
+          <groupId>com.webauthn4j</groupId>
+          <artifactId>webauthn4j-core</artifactId>
+          <version>${webauthn4j.version}</version>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

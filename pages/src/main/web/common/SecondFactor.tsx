@@ -18,10 +18,11 @@ type Props = {
   isOpen?: boolean;
   /** Shown instead of the form that switches it off. */
   whenOn?: ComponentChildren;
+  onConfirmed?: () => void;
 };
 
 /** Members protect their accounts with the codes of an app on their phone. */
-export function SecondFactor({ isOpen = false, whenOn }: Props) {
+export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
   const { data, reload } = useLoaded(OWN);
   const [enrolment, setEnrolment] = useState<Enrolment>();
   const [recoveryCodes, setRecoveryCodes] = useState<string[]>();
@@ -74,6 +75,7 @@ export function SecondFactor({ isOpen = false, whenOn }: Props) {
         setRecoveryCodes(answer.recoveryCodes);
         setEnrolment(undefined);
         await refresh();
+        onConfirmed?.();
         await reload();
       }}
     >

@@ -572,6 +572,12 @@ export interface paths {
     "/api/session/link": {
         post: operations["providerLinkProvider"];
     };
+    "/api/session/passkey": {
+        post: operations["passkeyLogin"];
+    };
+    "/api/session/passkey/challenge": {
+        post: operations["passkeyBeginLogin"];
+    };
     "/api/session/providers/{id}": {
         post: operations["providerBeginAtProvider"];
     };
@@ -711,6 +717,16 @@ export interface paths {
     };
     "/api/users/me/logins": {
         get: operations["memberLogins"];
+    };
+    "/api/users/me/passkeys": {
+        get: operations["passkeyList"];
+        post: operations["passkeyAdd"];
+    };
+    "/api/users/me/passkeys/challenge": {
+        post: operations["passkeyBeginAdding"];
+    };
+    "/api/users/me/passkeys/{id}": {
+        delete: operations["passkeyRemove"];
     };
     "/api/users/me/providers": {
         get: operations["providerProviderLinks"];
@@ -1817,6 +1833,12 @@ export interface components {
             termsVersion?: string;
             whenOutOfStock?: "CANCEL" | "RESERVE";
         };
+        NewPasskey: {
+            attestationObject: string;
+            challenge: string;
+            clientDataJSON: string;
+            name: string;
+        };
         NewProduct: {
             abv?: number;
             adManagerEmail?: string;
@@ -2155,6 +2177,38 @@ export interface components {
             quantity: number;
             share?: components["schemas"]["OfferedShare"];
             wished: number;
+        };
+        Passkey: {
+            createdAt: string;
+            credentialId: string;
+            id: string;
+            lastUsedAt?: string;
+            name: string;
+        };
+        PasskeyAssertion: {
+            authenticatorData: string;
+            challenge: string;
+            clientDataJSON: string;
+            credentialId: string;
+            signature: string;
+            userHandle: string;
+        };
+        PasskeyChallenge: {
+            challenge: string;
+            rpId: string;
+        };
+        PasskeyOptions: {
+            algorithms: number[];
+            challenge: string;
+            rpId: string;
+            userHandle: string;
+        };
+        PasskeyProof: {
+            code?: string;
+            password?: string;
+        };
+        PasskeyRemoval: {
+            password?: string;
         };
         Password: {
             password: string;
@@ -6600,6 +6654,28 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    passkeyLogin: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PasskeyAssertion"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyBeginLogin: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PasskeyChallenge"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     providerBeginAtProvider: {
         parameters: {
             path: {
@@ -7327,6 +7403,63 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Login"][];
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyList: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Passkey"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyAdd: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPasskey"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["Passkey"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyBeginAdding: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PasskeyProof"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PasskeyOptions"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyRemove: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PasskeyRemoval"];
+            };
+        };
+        responses: {
+            204: {
             };
             default: components["responses"]["Problem"];
         };

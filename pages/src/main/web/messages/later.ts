@@ -15,6 +15,7 @@ export const {
   login: loginTexts,
   opening: openingTexts,
   order: orderTexts,
+  passkey: passkeyTexts,
   provider: providerTexts,
   release: releaseTexts,
   choice: choiceTexts,

@@ -5,6 +5,7 @@ import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { useAction } from "../../common/useAction";
 import { loginTexts } from "../../messages/later";
+import { PasskeyButton } from "./Passkeys";
 import { ProviderButtons, useProviders } from "./Providers";
 import { Code } from "../../common/SecondFactor";
 import { TurnNotice, useTurn } from "./useTurn";
@@ -33,13 +34,14 @@ export function LoginPage() {
       >
         <h1>{text.title}</h1>
         {query.has("then") && <p>{text.goOn}</p>}
+        <PasskeyButton />
         <ProviderButtons providers={providers} />
         <Failure of={problem} />
         <Field
           name="email"
           type="email"
           label={text.email}
-          autocomplete="username"
+          autocomplete="username webauthn"
           isWrong={isWrong}
           required
         />

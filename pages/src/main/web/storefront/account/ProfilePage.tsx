@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { LanguageOptions } from "../../common/LanguageOptions";
 import { shop } from "../../common/shop";
@@ -18,6 +19,7 @@ import { Advertising } from "./Advertising";
 import { CurrentPassword } from "../../common/CurrentPassword";
 import { memberData } from "./memberData";
 import { NewPassword } from "./NewPassword";
+import { Passkeys } from "./Passkeys";
 import { ProviderLinks } from "./Providers";
 import { SecondFactor } from "../../common/SecondFactor";
 
@@ -25,6 +27,8 @@ const ME = "/api/users/me";
 
 export function ProfilePage() {
   const loaded = useLoaded(ME);
+  // A new second factor removes the passkeys, so their list has to be loaded again.
+  const [factorChanges, setFactorChanges] = useState(0);
   const member = loaded.data;
   if (!member) return <Unloaded loaded={loaded} />;
 
@@ -101,9 +105,10 @@ export function ProfilePage() {
         ) : (
           <SetPassword title={loginTexts.password} email={member.email} />
         )}
+        <Passkeys key={factorChanges} of={member} />
         <Advertising of={member} reload={loaded.reload} />
         <ProviderLinks hasPassword={hasPassword} />
-        {hasPassword && <SecondFactor />}
+        {hasPassword && <SecondFactor onConfirmed={() => setFactorChanges(factorChanges + 1)} />}
         <Change
           title={text.data}
           button={text.saveData}

@@ -21,6 +21,7 @@ export async function memberData() {
     member: await load("/api/users/me"),
     record: await load("/api/users/me/record"),
     logins: await load("/api/users/me/logins"),
+    passkeys: await load("/api/users/me/passkeys"),
     providers: await load("/api/users/me/providers"),
     orders,
     coupons: await all(apiPath("/api/coupons", { size })),

@@ -14,7 +14,7 @@ const isTemporary = (error: unknown): error is Away | Refused =>
   (error instanceof Refused &&
     ["TOO_MANY_REQUESTS", "REQUEST_IN_PROGRESS"].includes(error.problem.code));
 
-/** Sends the requests of a form with a password, which wait for their turn at the gateway. */
+/** Sends the requests of a login or a form with a password, which wait for their turn at the gateway. */
 export function useTurn() {
   const isOpen = useRef(true);
   useEffect(() => () => void (isOpen.current = false), []);

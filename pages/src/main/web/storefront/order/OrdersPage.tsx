@@ -8,6 +8,7 @@ import { useChanges } from "../../common/live";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { AccountPage } from "../account/AccountPage";
+import { PasskeyOffer } from "../account/Passkeys";
 import { Unloaded } from "../Unloaded";
 import { OrderAgain } from "./OrderAgain";
 import { bottlesOf } from "./facts";
@@ -37,6 +38,7 @@ export function OrdersPage() {
           <Row key={order.id} order={order} />
         ))}
       </ul>
+      <PasskeyOffer />
     </AccountPage>
   );
 }

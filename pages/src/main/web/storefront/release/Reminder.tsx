@@ -7,6 +7,7 @@ import { longDay, time } from "../../common/format";
 import { member } from "../../common/member";
 import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
+import { PasskeyOffer } from "../account/Passkeys";
 import { calendarEntry } from "./calendarEntry";
 import { reminderKey } from "./reminderKey";
 
@@ -70,6 +71,7 @@ export function Reminder({ event, wine, onClose }: Props) {
             {text.close}
           </button>
         </div>
+        {isSet && <PasskeyOffer />}
       </div>
     </dialog>
   );

@@ -207,6 +207,28 @@ create table second_factor (
     recovery_codes bytea[] not null default '{}'   -- HMAC of those that were not used
 );
 
+-- Module passkey
+
+create table passkey (
+    id            uuid primary key,
+    customer_id   uuid        not null references member (id) on delete cascade,
+    credential_id text        not null, -- chosen by the device, in base64url
+    public_key    bytea       not null, -- as WebAuthn's attested credential data
+    sign_count    bigint      not null, -- stays 0 if the device does not count
+    name          text        not null,
+    created_at    timestamptz not null,
+    last_used_at  timestamptz,
+    constraint passkey_credential_once unique (credential_id)
+);
+
+create index passkey_customer_id on passkey (customer_id);
+
+-- The challenges that have added a passkey or begun a login. A challenge has no row until then.
+create table spent_passkey_challenge (
+    challenge text primary key,
+    spent_at  timestamptz not null
+);
+
 -- Module login
 
 -- Which person at an OpenID Connect provider logs in as which member.
@@ -251,7 +273,7 @@ create table provider_login (
 create table refresh_family (
     id            uuid primary key,
     customer_id   uuid        not null references member (id) on delete cascade,
-    provider      text, -- null for a login with a password
+    provider      text, -- null for a login with a password or a passkey
     created_at    timestamptz not null,
     ended_at      timestamptz,
     ended_because text,

@@ -468,6 +468,20 @@ class NotificationServiceIT {
     }
 
     @Test
+    void a_member_is_told_about_a_new_passkey() {
+        USERS.send(registered("Jane", "en"));
+        awaitVersion(1);
+        try (var links = TestTopic.open(Topics.USER_LINKS)) {
+            links.send(new LinkRequest.PasskeyAdded(customer, 1, Instant.now()));
+        }
+
+        await().until(() -> !SES.mailsTo(address).isEmpty());
+
+        assertThat(SES.mailsTo(address).getFirst().subject())
+                .endsWith("A passkey was added to your account");
+    }
+
+    @Test
     void a_link_that_arrives_after_its_account_was_deleted_stores_no_address() {
         var other = new CustomerId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(new CustomerLeft(customer, 2, Instant.now()));

@@ -70,9 +70,11 @@ public final class UserEvents implements AutoCloseable {
                         switch (event) {
                             case EmailConfirmationRequested request -> request.token();
                             case PasswordResetRequested request -> request.token();
+                            case LinkRequest.PasskeyAdded _ -> null;
                             case StaffInvited request -> request.token();
                             case LinkRequest.AccountClaimRequested request -> request.token();
                         })
+                .filter(Objects::nonNull)
                 .map(sealed -> LINK_TOKENS.open(sealed).value())
                 .toList();
     }

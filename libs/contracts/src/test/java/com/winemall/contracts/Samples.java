@@ -935,6 +935,7 @@ final class Samples {
                 topic,
                 new PasswordResetRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
+        add(topic, new LinkRequest.PasskeyAdded(CUSTOMER, 3, AT));
         add(
                 topic,
                 new StaffInvited(CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));

@@ -36,6 +36,7 @@ public enum MailKind {
     EMAIL_CONFIRMATION(AccountMail.EmailConfirmation.class),
     EMAIL_CHANGE(AccountMail.EmailChange.class),
     PASSWORD_RESET(AccountMail.PasswordReset.class),
+    PASSKEY_ADDED(AccountMail.PasskeyAdded.class),
     STAFF_INVITATION(AccountMail.StaffInvitation.class),
     ACCOUNT_CLAIM(AccountMail.AccountClaim.class),
     CONSENT_GIVEN(AccountMail.ConsentGiven.class),

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Writes the mails with a link that confirms an address, resets a password, claims an account or
-/// accepts an invitation.
+/// accepts an invitation, and the notice of a new passkey.
 @Component
 class LinkListener extends MailListener<LinkRequest> {
 
@@ -65,6 +65,11 @@ class LinkListener extends MailListener<LinkRequest> {
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
                             new AccountMail.AccountClaim(it.token()));
+            case LinkRequest.PasskeyAdded it ->
+                    mail(
+                            it.customerId() + "/" + it.at(),
+                            new Addressee.Customer(it.customerId()),
+                            new AccountMail.PasskeyAdded(it.at()));
             case LinkRequest.StaffInvited it ->
                     mail(
                             it.customerId() + "/" + it.at(),

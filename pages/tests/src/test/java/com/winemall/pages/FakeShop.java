@@ -129,6 +129,7 @@ final class FakeShop {
 
     final Map<String, Map<String, Object>> wines = new LinkedHashMap<>();
     final OpenApiCheck openApi = new OpenApiCheck();
+    private final FakePasskeys passkeys = new FakePasskeys();
     final FakeProviders providers = new FakeProviders();
     final FakeStores stores = new FakeStores();
     final FakeReleases releases = new FakeReleases(this);
@@ -205,6 +206,7 @@ final class FakeShop {
     /// Resets the shop to its initial data.
     void open() {
         stores.isEmpty = false;
+        passkeys.reset();
         providers.reset();
         office.open();
         wineImports.open();
@@ -352,6 +354,7 @@ final class FakeShop {
                 .POST("/api/session", this::logIn)
                 .POST("/api/session/refresh", _ -> refresh())
                 .DELETE("/api/session", _ -> session(Duration.ZERO))
+                .add(passkeys.routes(() -> session(login)))
                 .add(providers.routes(() -> session(login)))
                 .add(customers.routes())
                 .GET("/api/users/me", _ -> json(member()))

@@ -657,7 +657,12 @@ class StorefrontIT {
         var file = page.waitForDownload(() -> button(page, "Download my data").click());
 
         assertThat(Files.readString(file.path()))
-                .contains("seoyeon@example.com", "\"timeline\"", "\"coupons\"", "Thank you");
+                .contains(
+                        "seoyeon@example.com",
+                        "\"timeline\"",
+                        "\"coupons\"",
+                        "\"passkeys\"",
+                        "Thank you");
     }
 
     @Test

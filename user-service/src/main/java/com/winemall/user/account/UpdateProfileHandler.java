@@ -13,6 +13,7 @@ import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.member.VerifiedPassword;
+import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.session.Sessions;
@@ -30,6 +31,7 @@ class UpdateProfileHandler {
 
     private static final Logger log = LoggerFactory.getLogger(UpdateProfileHandler.class);
 
+    private final Passkeys passkeys;
     private final Members members;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
@@ -39,6 +41,7 @@ class UpdateProfileHandler {
     private final TransactionOperations transaction;
 
     UpdateProfileHandler(
+            Passkeys passkeys,
             Members members,
             PasswordVerifier verifier,
             Passwords passwords,
@@ -46,6 +49,7 @@ class UpdateProfileHandler {
             EmailTokens tokens,
             MemberEvents events,
             TransactionOperations transaction) {
+        this.passkeys = passkeys;
         this.members = members;
         this.verifier = verifier;
         this.passwords = passwords;
@@ -65,6 +69,7 @@ class UpdateProfileHandler {
         return transaction.execute(_ -> {
             var member = verifier.lock(verified);
             member.changePassword(hash);
+            passkeys.removeAll(member.id());
             sessions.endAll(member.id(), member.version());
             tokens.deleteAll(member.id());
             log.atInfo().addKeyValue("customerId", member.id()).log("password changed");

@@ -4,7 +4,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.UserProblem;
 import com.winemall.user.email.EmailTokens.AskedBy;
 import com.winemall.user.email.EmailTokens.Purpose;
 import com.winemall.user.member.AccountDeleted;
@@ -12,13 +11,13 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailClaims;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.FormerMailboxes;
+import com.winemall.user.member.FreshLoginRequired;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.VerifiedPassword;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,6 @@ import org.springframework.transaction.annotation.Transactional;
 public class ConfirmEmailHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ConfirmEmailHandler.class);
-    private static final Duration FRESH_FOR = Duration.ofMinutes(10);
 
     private final Members members;
     private final EmailClaims claims;
@@ -84,11 +82,7 @@ public class ConfirmEmailHandler {
         if (member.hasPassword() || member.emailConfirmed()) {
             return false;
         }
-        if (providerLogin == null || providerLogin.plus(FRESH_FOR).isBefore(clock.instant())) {
-            throw new ProblemException(
-                    UserProblem.FRESH_LOGIN_REQUIRED,
-                    "Log in at the provider again, then repeat this within ten minutes");
-        }
+        FreshLoginRequired.check(providerLogin, clock.instant());
         requestIfFree(member, email);
         return true;
     }

@@ -12,6 +12,7 @@ import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
+import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
@@ -40,6 +41,7 @@ class ResetPasswordController {
 
     private static final Logger log = LoggerFactory.getLogger(ResetPasswordController.class);
 
+    private final Passkeys passkeys;
     private final Members members;
     private final EmailTokens tokens;
     private final MailboxQuota quota;
@@ -52,6 +54,7 @@ class ResetPasswordController {
     private final Clock clock;
 
     ResetPasswordController(
+            Passkeys passkeys,
             Members members,
             EmailTokens tokens,
             MailboxQuota quota,
@@ -62,6 +65,7 @@ class ResetPasswordController {
             MemberEvents events,
             TransactionOperations transaction,
             Clock clock) {
+        this.passkeys = passkeys;
         this.members = members;
         this.tokens = tokens;
         this.quota = quota;
@@ -128,6 +132,7 @@ class ResetPasswordController {
             tokens.find(body.token(), Purpose.RESET_PASSWORD);
             tokens.deleteAll(member.id());
             member.changePassword(hash);
+            passkeys.removeAll(member.id());
             sessions.endAll(member.id(), member.version());
             members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");

@@ -1,5 +1,6 @@
 /// Links in mails, which confirm an address, reset a password or claim an imported account.
-@ApplicationModule(allowedDependencies = {"consent", "member", "password", "secret", "session"})
+@ApplicationModule(
+        allowedDependencies = {"consent", "member", "passkey", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.email;
 

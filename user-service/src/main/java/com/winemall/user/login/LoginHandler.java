@@ -51,22 +51,27 @@ class LoginHandler {
                 // This check needs the lock, because a second factor may just have been set up.
                 secondFactors.verify(member, null);
             }
-            return tokens(member, open(member, null));
+            return tokens(member, open(member, null, "password"));
         });
     }
 
     /// @param member locked
     TokenPair loginFrom(String provider, Member member) {
-        var session = open(AccountBlocked.check(member), provider);
+        var session = open(AccountBlocked.check(member), provider, provider);
         return pair(accessTokens.issueAfterProviderLogin(member, session), session.refreshToken());
     }
 
-    private Session open(Member member, @Nullable String provider) {
+    /// @param member locked
+    TokenPair loginWithPasskey(Member member) {
+        return tokens(member, open(AccountBlocked.check(member), null, "passkey"));
+    }
+
+    private Session open(Member member, @Nullable String provider, String with) {
         var session = sessions.open(member.id(), provider);
         SecurityLog.about(member.id())
                 .addKeyValue("loginId", session.id())
                 .addKeyValue("role", member.role())
-                .addKeyValue("with", provider == null ? "password" : provider)
+                .addKeyValue("with", with)
                 .log("member logged in");
         return session;
     }

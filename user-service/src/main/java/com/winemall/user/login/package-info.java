@@ -4,6 +4,7 @@
             "account",
             "member",
             "oidc",
+            "passkey",
             "password",
             "secondfactor",
             "secret",

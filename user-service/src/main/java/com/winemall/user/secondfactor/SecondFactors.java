@@ -12,6 +12,7 @@ import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
+import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
@@ -46,6 +47,7 @@ public class SecondFactors {
     private static final int RECOVERY_CODE_LENGTH = 10;
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
+    private final Passkeys passkeys;
     private final JdbcClient jdbc;
     private final LoginAttempts attempts;
     private final ServiceSecret secret;
@@ -58,6 +60,7 @@ public class SecondFactors {
     private final SecureRandom random = new SecureRandom();
 
     SecondFactors(
+            Passkeys passkeys,
             JdbcClient jdbc,
             LoginAttempts attempts,
             ServiceSecret secret,
@@ -67,6 +70,7 @@ public class SecondFactors {
             Environment environment,
             TransactionOperations transaction,
             Clock clock) {
+        this.passkeys = passkeys;
         this.jdbc = jdbc;
         this.attempts = attempts;
         this.secret = secret;
@@ -148,7 +152,8 @@ public class SecondFactors {
         return bytes;
     }
 
-    /// Puts the second factor in force, and ends the other logins, which have shown no code.
+    /// Puts the second factor in force, and ends the other logins and the passkeys, for which no
+    /// code was shown.
     ///
     /// @param loginId of the caller
     /// @return the recovery codes
@@ -163,6 +168,7 @@ public class SecondFactors {
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
         transaction.executeWithoutResult(_ -> {
             turnOn(members.findLockedById(member.getId()).orElseThrow(AccountDeleted::new), codes);
+            passkeys.removeAll(member.id());
             sessions.endAllBut(loginId, member.id());
         });
         return codes;
@@ -180,8 +186,8 @@ public class SecondFactors {
                 .update();
     }
 
-    /// Removes a second factor. All logins end if their role depends on it, and also if an
-    /// administrator removes it, because the lost phone may be logged in.
+    /// Removes a second factor. All logins and passkeys end if their role depends on it, and also
+    /// if an administrator removes it, because the lost phone may be logged in.
     ///
     /// @return whether there was one
     boolean remove(CustomerId id, CustomerId removedBy) {
@@ -191,6 +197,7 @@ public class SecondFactors {
                 return false;
             }
             if (isRequiredFor(member) || !removedBy.equals(id)) {
+                passkeys.removeAll(id);
                 sessions.endAllBut(null, id);
             }
             return true;

@@ -1,5 +1,5 @@
 /// A second factor beside the password: codes of an app on the member's phone.
-@ApplicationModule(allowedDependencies = {"member", "password", "secret", "session"})
+@ApplicationModule(allowedDependencies = {"member", "passkey", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.secondfactor;
 

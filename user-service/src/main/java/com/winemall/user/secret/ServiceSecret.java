@@ -71,6 +71,7 @@ public class ServiceSecret {
         IDENTITIES("HmacSHA256"),
         MAILBOXES("HmacSHA256"),
         MAILBOX_CLAIMS("HmacSHA256"),
+        PASSKEY_CHALLENGES("HmacSHA256"),
         PROOFS_OF_WORK("HmacSHA256"),
         SECOND_FACTORS("AES"),
         PROVIDER_TOKENS("AES"),

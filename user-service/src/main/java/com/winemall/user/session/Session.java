@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A login that has just begun or has been renewed.
 ///
 /// @param renewedAt when the login was last seen to be open, which dates its access token
-/// @param provider null for a login with a password
+/// @param provider null for a login with a password or a passkey
 /// @param refreshToken the newest one
 public record Session(
         UUID id,
@@ -23,7 +23,7 @@ public record Session(
     private static final Duration LIFETIME_OF_STAFF = Duration.ofHours(12);
 
     /// Whether the login may get another access token. Staff must have logged in with their
-    /// password.
+    /// password or a passkey.
     ///
     /// @param role the member's present one, which may have changed since the login began
     public boolean mayGoOn(Role role, Instant now) {

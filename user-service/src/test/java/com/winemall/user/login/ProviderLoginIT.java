@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Answer;
+import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.login.FakeProviders.Person;
@@ -370,6 +371,21 @@ class ProviderLoginIT {
                                 .map(Answer::outcome))
                 .containsExactly(
                         "503 PROVIDER_UNAVAILABLE", "503 PROVIDER_UNAVAILABLE", "404 NOT_FOUND");
+    }
+
+    @Test
+    void a_member_without_a_password_adds_a_passkey_only_after_a_fresh_login() {
+        arrive(browser, "kakao");
+        browser.signUp(email);
+        var device = new Device();
+
+        assertThat(device.addTo(api, browser.bearer(), Map.of()).outcome()).isEqualTo("201");
+
+        var login = device.logIn(api);
+        assertThat(login.outcome()).isEqualTo("204");
+        browser.keepCookies(login.headers());
+        assertThat(new Device().addTo(api, browser.bearer(), Map.of()).outcome())
+                .isEqualTo("403 FRESH_LOGIN_REQUIRED");
     }
 
     private Answer arrive(Browser in, String provider) {

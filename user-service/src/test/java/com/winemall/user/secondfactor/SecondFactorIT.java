@@ -11,8 +11,10 @@ import com.winemall.tokens.Role;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
 import com.winemall.user.Api.Answer;
+import com.winemall.user.Device;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.member.Members;
+import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secondfactor.SecondFactors.SecondFactorSettings;
 import com.winemall.user.secret.ServiceSecret;
@@ -37,6 +39,7 @@ class SecondFactorIT {
     private static final String OWN = "/api/users/me/second-factor";
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
+    private final Passkeys passkeys;
     private final Api api;
     private final TestClock clock;
     private final Members members;
@@ -47,6 +50,7 @@ class SecondFactorIT {
     private final TransactionOperations transaction;
 
     SecondFactorIT(
+            Passkeys passkeys,
             Api api,
             TestClock clock,
             Members members,
@@ -55,6 +59,7 @@ class SecondFactorIT {
             LoginAttempts attempts,
             ServiceSecret secret,
             TransactionOperations transaction) {
+        this.passkeys = passkeys;
         this.api = api;
         this.clock = clock;
         this.members = members;
@@ -199,10 +204,48 @@ class SecondFactorIT {
         assertThat(api.isRevoked(account.accessToken())).isTrue();
     }
 
+    @Tag("slow")
+    @Test
+    void a_passkey_replaces_the_code_only_if_a_code_was_shown_for_it() {
+        var member = api.confirmed(api.aMember());
+        var password = Map.of("password", PASSWORD);
+        var device = new Device();
+        assertThat(device.addTo(api, member.bearer(), password).outcome()).isEqualTo("201");
+        var begun = api.post("/api/users/me/passkeys/challenge", password, member.bearer());
+
+        var code = confirm(member, enrol(member)).json().at("/recoveryCodes/0").asString();
+
+        assertThat(device.logIn(api).outcome()).isEqualTo("401 PASSKEY_UNKNOWN");
+        assertThat(
+                        api.post("/api/users/me/passkeys", device.create(begun), member.bearer())
+                                .outcome())
+                .isEqualTo("401 PASSKEY_REFUSED");
+        assertThat(device.addTo(api, member.bearer(), password).outcome())
+                .isEqualTo("401 CODE_REQUIRED");
+        device.addTo(api, member.bearer(), Map.of("password", PASSWORD, "code", code));
+        assertThat(device.logIn(api).outcome()).isEqualTo("204");
+
+        api.delete(
+                "/api/staff/" + member.id() + "/second-factor", bearer(api.administratorToken()));
+
+        assertThat(device.logIn(api).outcome())
+                .as("the passkey may be on the lost phone")
+                .isEqualTo("401 PASSKEY_UNKNOWN");
+    }
+
     private SecondFactors factorsOf(MockEnvironment shop, boolean requiredForStaff) {
         var settings = new SecondFactorSettings(requiredForStaff);
         return new SecondFactors(
-                jdbc, attempts, secret, members, sessions, settings, shop, transaction, clock);
+                passkeys,
+                jdbc,
+                attempts,
+                secret,
+                members,
+                sessions,
+                settings,
+                shop,
+                transaction,
+                clock);
     }
 
     private byte[] enrol(Account member) {

@@ -74,4 +74,9 @@ public sealed interface LinkRequest extends Message {
             String token,
             Instant at)
             implements LinkRequest {}
+
+    /// A passkey was added to a member's account. The mail links to the page that resets the
+    /// password, and needs no token.
+    @WireName("PasskeyAdded")
+    record PasskeyAdded(CustomerId customerId, long version, Instant at) implements LinkRequest {}
 }

@@ -1,6 +1,7 @@
 package com.winemall.starter.web;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -29,18 +30,18 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 public class WebAutoConfiguration {
 
     /// Registers the [Caller] parameter, and the rules of [Patch] and [StrictBody]. It also removes
-    /// the converter for YAML: springdoc brings a YAML library, and Spring would then accept
-    /// request bodies in YAML.
+    /// the converters for YAML and CBOR: springdoc and webauthn4j bring their libraries, and Spring
+    /// would then accept request bodies in these formats.
     @Bean
     WebMvcConfigurer callersAndJsonOnly() {
         return new WebMvcConfigurer() {
             @Override
             public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
+                var unwanted = List.of(MediaType.APPLICATION_YAML, MediaType.APPLICATION_CBOR);
                 builder.configureMessageConvertersList(converters ->
                         converters.removeIf(converter ->
-                                converter
-                                        .getSupportedMediaTypes()
-                                        .contains(MediaType.APPLICATION_YAML)));
+                                !Collections.disjoint(
+                                        converter.getSupportedMediaTypes(), unwanted)));
                 builder.configureMessageConverters(converter -> {
                     if (converter instanceof JacksonJsonHttpMessageConverter json) {
                         Patch.register(json);

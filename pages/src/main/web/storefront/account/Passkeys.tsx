@@ -1,0 +1,171 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { passkeyTexts as text } from "../../messages/later";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { Change } from "../../common/Change";
+import { CurrentPassword } from "../../common/CurrentPassword";
+import { Failure } from "../../common/Failure";
+import { Field, type Fields } from "../../common/Field";
+import { date } from "../../common/format";
+import { enter, member, type Member } from "../../common/member";
+import { useQuery } from "../../common/router";
+import { Code } from "../../common/SecondFactor";
+import { call, Refused } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { useTurn } from "./useTurn";
+import { addPasskey, askForPasskey, canUsePasskeys } from "./webAuthn";
+
+/** The storage key that says whether this browser has `used` a passkey, or has `declined` the offer. */
+const HISTORY = "passkey";
+
+/** Half of the time for which a challenge is valid. */
+const RENEW_AFTER_MILLIS = 5 * 60_000;
+
+const DEVICES = ["iPhone", "iPad", "Android", "Mac", "Windows", "Linux"];
+
+/** Signs in with a passkey, by a button or by the browser's suggestion in the form. */
+export function PasskeyButton() {
+  const [query] = useQuery();
+  const { isBusy, problem, run } = useAction();
+  const { inTurn } = useTurn();
+  const logIn = async (body: Api["PasskeyAssertion"]) => {
+    await inTurn(() => call("POST", "/api/session/passkey", { body })).catch((error: unknown) => {
+      if (isRefusal(error, "PASSKEY_UNKNOWN")) localStorage.removeItem(HISTORY);
+      throw error;
+    });
+    localStorage.setItem(HISTORY, "used");
+    await inTurn(() => enter(query.get("then")));
+  };
+  const stopSuggesting = useSuggestion((answer) => void run(() => logIn(answer)));
+  if (!canUsePasskeys()) return null;
+
+  const ask = async () => {
+    // A browser runs only one request for a passkey at a time.
+    stopSuggesting();
+    await logIn(await inTurn(askForPasskey));
+  };
+  return (
+    <>
+      <button
+        class="button large"
+        type="button"
+        aria-disabled={isBusy}
+        onClick={() => void run(ask)}
+      >
+        {text.use}
+      </button>
+      <Failure of={problem} />
+    </>
+  );
+}
+
+/**
+ * Lets the browser suggest passkeys in the address field (conditional UI), and returns a function
+ * that stops it. The challenge costs a request, so only a browser that has used a passkey asks.
+ */
+function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
+  const request = useRef<AbortController>();
+  const timer = useRef<number>();
+  const stop = () => {
+    clearTimeout(timer.current);
+    request.current?.abort();
+  };
+  const suggest = async () => {
+    stop();
+    const { signal } = (request.current = new AbortController());
+    timer.current = window.setTimeout(suggest, RENEW_AFTER_MILLIS);
+    if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
+    // The member has not asked for this, so a failure is not shown. The button still works.
+    await askForPasskey({ mediation: "conditional", signal }).then(onChosen, () => {});
+  };
+  useEffect(() => {
+    if (canUsePasskeys() && localStorage.getItem(HISTORY) === "used") void suggest();
+    return stop;
+  }, []);
+  return stop;
+}
+
+/** Offers a passkey until this browser has used one, or the member has declined. */
+export function PasskeyOffer() {
+  const [isAnswered, setAnswered] = useState(localStorage.getItem(HISTORY) !== null);
+  if (isAnswered || !canUsePasskeys() || !member.get()?.emailConfirmed) return null;
+  const decline = () => {
+    localStorage.setItem(HISTORY, "declined");
+    setAnswered(true);
+  };
+  return (
+    <div class="row">
+      <p class="soft">{text.offer}</p>
+      <a href="/account?passkey">{text.setUp}</a>
+      <button class="link" type="button" onClick={decline}>
+        {text.decline}
+      </button>
+    </div>
+  );
+}
+
+/** Lists the member's passkeys, and adds and removes them. */
+export function Passkeys({ of: owner }: { of: Member }) {
+  const [query] = useQuery();
+  const { data: passkeys, reload } = useLoaded("/api/users/me/passkeys");
+  const [needsCode, askForCode] = useState(false);
+  if (!passkeys) return null;
+
+  const add = async ({ device, ...proof }: Fields<"device" | "password" | "code">) => {
+    await addPasskey(owner, device, proof, passkeys).catch((error: unknown) => {
+      if (isRefusal(error, "CODE_REQUIRED")) askForCode(true);
+      throw error;
+    });
+    localStorage.setItem(HISTORY, "used");
+    await reload();
+  };
+  return (
+    <>
+      {passkeys.map(({ id, name, createdAt, lastUsedAt }) => (
+        <Change
+          key={id}
+          title={text.named({ name })}
+          button={text.remove}
+          isDangerous
+          action={async (body: Fields<"password">) => {
+            await call("DELETE", apiPath("/api/users/me/passkeys/{id}", { id }), { body });
+            await reload();
+          }}
+        >
+          <p>
+            {text.addedOn({ date: date(createdAt) })}{" "}
+            {lastUsedAt && text.usedOn({ date: date(lastUsedAt) })}
+          </p>
+          {!owner.passwordless && <CurrentPassword name="password" />}
+          <p class="soft">{text.logsOutOthers}</p>
+        </Change>
+      ))}
+      {canUsePasskeys() && (
+        <Change
+          title={text.add}
+          button={text.create}
+          done={text.added}
+          isOpen={query.has("passkey")}
+          isCumulative
+          action={add}
+        >
+          <p>{text.detail}</p>
+          <Field
+            name="device"
+            label={text.device}
+            defaultValue={DEVICES.find((it) => navigator.userAgent.includes(it))}
+            autocomplete="off"
+            maxLength={60}
+            required
+          />
+          {!owner.passwordless && <CurrentPassword name="password" />}
+          {needsCode && <Code />}
+        </Change>
+      )}
+    </>
+  );
+}
+
+const isRefusal = (error: unknown, code: string) =>
+  error instanceof Refused && error.problem.code === code;

@@ -1,0 +1,94 @@
+/** The two ceremonies of WebAuthn, between the shop's API and the member's device. */
+
+import type { Api } from "../../common/api";
+import type { Member } from "../../common/member";
+import { call, Refused } from "../../common/session";
+import { shop } from "../../common/shop";
+
+/** Browsers offer passkeys only over HTTPS and on localhost. */
+export const canUsePasskeys = () => "PublicKeyCredential" in window;
+
+/** Lets the device make a passkey, unless it holds one of the `existing` ones. */
+export async function addPasskey(
+  member: Member,
+  name: string,
+  proof: Api["PasskeyProof"],
+  existing: Api["Passkey"][],
+) {
+  const { challenge, rpId, userHandle, algorithms } = await call(
+    "POST",
+    "/api/users/me/passkeys/challenge",
+    { body: proof },
+  );
+  const { response } = await fromDevice<AuthenticatorAttestationResponse>(
+    navigator.credentials.create({
+      publicKey: {
+        challenge: new TextEncoder().encode(challenge),
+        rp: { id: rpId, name: shop.shopName },
+        user: { id: decode(userHandle), name: member.email, displayName: member.name },
+        pubKeyCredParams: algorithms.map((alg) => ({ type: "public-key", alg })),
+        excludeCredentials: existing.map((it) => ({
+          type: "public-key",
+          id: decode(it.credentialId),
+        })),
+        authenticatorSelection: {
+          residentKey: "required",
+          requireResidentKey: true,
+          userVerification: "required",
+        },
+      },
+    }),
+  );
+  await call("POST", "/api/users/me/passkeys", {
+    body: {
+      name,
+      challenge,
+      clientDataJSON: encode(response.clientDataJSON),
+      attestationObject: encode(response.attestationObject),
+    },
+  });
+}
+
+/** Lets the member choose a passkey, and returns its answer to a new challenge. */
+export async function askForPasskey(
+  options: CredentialRequestOptions = {},
+): Promise<Api["PasskeyAssertion"]> {
+  const { challenge, rpId } = await call("POST", "/api/session/passkey/challenge");
+  const { id, response } = await fromDevice<AuthenticatorAssertionResponse>(
+    navigator.credentials.get({
+      ...options,
+      publicKey: {
+        challenge: new TextEncoder().encode(challenge),
+        rpId,
+        userVerification: "required",
+      },
+    }),
+  );
+  return {
+    challenge,
+    credentialId: id,
+    userHandle: encode(response.userHandle!),
+    clientDataJSON: encode(response.clientDataJSON),
+    authenticatorData: encode(response.authenticatorData),
+    signature: encode(response.signature),
+  };
+}
+
+/** Browsers do not tell a page whether the member has cancelled or has no passkey. */
+async function fromDevice<Answer>(asked: Promise<Credential | null>) {
+  try {
+    return (await asked) as Credential & { response: Answer };
+  } catch (error) {
+    const exists = (error as Error).name === "InvalidStateError";
+    throw new Refused({ status: 0, code: exists ? "PASSKEY_EXISTS" : "PASSKEY_NOT_USED" });
+  }
+}
+
+const encode = (bytes: ArrayBuffer) =>
+  btoa(String.fromCharCode(...new Uint8Array(bytes)))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
+
+const decode = (text: string) =>
+  Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (it) => it.charCodeAt(0));

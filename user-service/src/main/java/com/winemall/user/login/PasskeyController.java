@@ -1,0 +1,161 @@
+package com.winemall.user.login;
+
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.Revocation;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.FreshLoginRequired;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.passkey.NewPasskey;
+import com.winemall.user.passkey.PasskeyAssertion;
+import com.winemall.user.passkey.Passkeys;
+import com.winemall.user.passkey.Passkeys.Passkey;
+import com.winemall.user.passkey.RelyingParty;
+import com.winemall.user.password.PasswordLength;
+import com.winemall.user.session.Sessions;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.validation.Valid;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Passkeys, for browsers. Adding one and logging in each take two calls: the first returns a
+/// challenge, and the second takes the device's answer to it.
+@RestController
+class PasskeyController {
+
+    private static final String LOGIN = SessionCookies.PATH + "/passkey";
+    private static final String OWN = "/api/users/me/passkeys";
+
+    private final PasskeyHandler handler;
+    private final Passkeys passkeys;
+    private final RelyingParty relyingParty;
+    private final Members members;
+    private final PasswordVerifier verifier;
+    private final SessionCookies cookies;
+    private final Clock clock;
+
+    PasskeyController(
+            PasskeyHandler handler,
+            Passkeys passkeys,
+            RelyingParty relyingParty,
+            Members members,
+            PasswordVerifier verifier,
+            SessionCookies cookies,
+            Clock clock) {
+        this.handler = handler;
+        this.passkeys = passkeys;
+        this.relyingParty = relyingParty;
+        this.members = members;
+        this.verifier = verifier;
+        this.cookies = cookies;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Begin a login with a passkey")
+    @SecurityRequirements
+    @PostMapping(LOGIN + "/challenge")
+    PasskeyChallenge beginLogin() {
+        return new PasskeyChallenge(handler.challengeToLogIn(), relyingParty.id());
+    }
+
+    @Operation(summary = "Log a browser in with a passkey")
+    @SecurityRequirements
+    @PostMapping(LOGIN)
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void login(
+            @Valid @RequestBody PasskeyAssertion body,
+            HttpServletRequest request,
+            HttpServletResponse response) {
+        cookies.set(request, response, handler.login(body));
+    }
+
+    @Operation(summary = "List the member's passkeys")
+    @GetMapping(OWN)
+    List<Passkey> list(Caller caller) {
+        return passkeys.of(caller.id());
+    }
+
+    @Operation(summary = "Begin to add a passkey")
+    @PostMapping(OWN + "/challenge")
+    PasskeyOptions beginAdding(
+            Caller caller,
+            @AuthenticationPrincipal Jwt token,
+            @Valid @RequestBody PasskeyProof body,
+            HttpServletRequest request) {
+        var member = proven(caller, token, body.password(), request);
+        return new PasskeyOptions(
+                handler.challengeToAdd(member, body.code()),
+                relyingParty.id(),
+                RelyingParty.userHandle(member.id()),
+                RelyingParty.ALGORITHMS);
+    }
+
+    @Operation(summary = "Add a passkey")
+    @PostMapping(OWN)
+    @ResponseStatus(HttpStatus.CREATED)
+    Passkey add(Caller caller, @Valid @RequestBody NewPasskey body) {
+        return handler.add(caller.id(), body);
+    }
+
+    /// This needs no code, because the app may be on the device that was lost.
+    @Operation(summary = "Remove a passkey")
+    @DeleteMapping(OWN + "/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void remove(
+            Caller caller,
+            @AuthenticationPrincipal Jwt token,
+            @PathVariable UUID id,
+            @Valid @RequestBody PasskeyRemoval body,
+            HttpServletRequest request) {
+        var member = proven(caller, token, body.password(), request);
+        if (!handler.remove(member.id(), id, token.getClaimAsString(Revocation.LOGIN_CLAIM))) {
+            throw new ProblemException(
+                    CommonProblem.NOT_FOUND, "You have no passkey with the id " + id);
+        }
+    }
+
+    /// Returns the member, who has to send the password. A member without one has to have just
+    /// logged in at a provider.
+    private Member proven(
+            Caller caller, Jwt token, @Nullable Secret password, HttpServletRequest request) {
+        if (password != null) {
+            return verifier.verify(caller, password, request).member();
+        }
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        if (member.hasPassword()) {
+            throw ProblemException.invalid("password", "must not be null");
+        }
+        FreshLoginRequired.check(
+                token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM), clock.instant());
+        return member;
+    }
+
+    record PasskeyChallenge(String challenge, String rpId) {}
+
+    record PasskeyOptions(
+            String challenge, String rpId, String userHandle, List<Long> algorithms) {}
+
+    record PasskeyProof(
+            @Nullable @PasswordLength(min = 1) Secret password, @Nullable Secret code) {}
+
+    record PasskeyRemoval(@Nullable @PasswordLength(min = 1) Secret password) {}
+}

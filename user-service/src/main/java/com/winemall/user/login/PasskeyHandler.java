@@ -1,0 +1,153 @@
+package com.winemall.user.login;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.LinkRequest.PasskeyAdded;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.SecurityLog;
+import com.winemall.user.UserProblem;
+import com.winemall.user.login.LoginHandler.TokenPair;
+import com.winemall.user.member.AccountBlocked;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
+import com.winemall.user.passkey.NewPasskey;
+import com.winemall.user.passkey.PasskeyAssertion;
+import com.winemall.user.passkey.PasskeyChallenges;
+import com.winemall.user.passkey.Passkeys;
+import com.winemall.user.passkey.Passkeys.Passkey;
+import com.winemall.user.passkey.RelyingParty;
+import com.winemall.user.secondfactor.SecondFactors;
+import com.winemall.user.session.Sessions;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Adds and removes passkeys, and issues tokens for them. A passkey replaces both the password and
+/// the code of a second factor, so adding one needs both.
+@Component
+class PasskeyHandler {
+
+    static final int PASSKEYS_MAX = 10;
+
+    private static final String LOGIN_SCOPE = "login";
+
+    private final Passkeys passkeys;
+    private final PasskeyChallenges challenges;
+    private final RelyingParty relyingParty;
+    private final Members members;
+    private final SecondFactors secondFactors;
+    private final Sessions sessions;
+    private final LoginHandler logins;
+    private final MemberEvents events;
+    private final TransactionOperations transaction;
+
+    PasskeyHandler(
+            Passkeys passkeys,
+            PasskeyChallenges challenges,
+            RelyingParty relyingParty,
+            Members members,
+            SecondFactors secondFactors,
+            Sessions sessions,
+            LoginHandler logins,
+            MemberEvents events,
+            TransactionOperations transaction) {
+        this.passkeys = passkeys;
+        this.challenges = challenges;
+        this.relyingParty = relyingParty;
+        this.members = members;
+        this.secondFactors = secondFactors;
+        this.sessions = sessions;
+        this.logins = logins;
+        this.events = events;
+        this.transaction = transaction;
+    }
+
+    String challengeToLogIn() {
+        return challenges.issue(LOGIN_SCOPE);
+    }
+
+    /// @throws ProblemException `PASSKEY_UNKNOWN`, `PASSKEY_REFUSED` or `ACCOUNT_BLOCKED`
+    TokenPair login(PasskeyAssertion answer) {
+        var credential = passkeys.find(answer.credentialId()).orElseThrow(PasskeyHandler::unknown);
+        long signCount = relyingParty.verifyLogin(credential, answer);
+        return transaction.execute(_ -> {
+            var member =
+                    members.findLockedById(credential.owner().value())
+                            .orElseThrow(PasskeyHandler::unknown);
+            challenges.spend(answer.challenge(), LOGIN_SCOPE);
+            passkeys.use(credential, signCount);
+            return logins.loginWithPasskey(member);
+        });
+    }
+
+    /// @param member has just shown the password, or has none and has just come from a provider
+    /// @throws ProblemException `EMAIL_NOT_CONFIRMED`, `TOO_MANY_PASSKEYS`, or a refusal of the
+    ///   code
+    String challengeToAdd(Member member, @Nullable Secret code) {
+        // The address may be that of another person, and the notice has to reach the member.
+        if (!member.emailConfirmed()) {
+            throw new ProblemException(
+                    CommonProblem.EMAIL_NOT_CONFIRMED,
+                    "Open the link in the mail that we sent you, then add the passkey");
+        }
+        requireRoom(member);
+        return challenges.issue(scopeToAdd(member, secondFactors.verify(member, code)));
+    }
+
+    /// @throws ProblemException `PASSKEY_REFUSED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
+    Passkey add(CustomerId id, NewPasskey answer) {
+        var credential = relyingParty.verifyNew(id, answer);
+        return transaction.execute(_ -> {
+            var member = lock(id);
+            challenges.spend(answer.challenge(), scopeToAdd(member, secondFactors.isOn(id)));
+            requireRoom(member);
+            var passkey = passkeys.add(credential, answer.name());
+            events.publishRequest(new PasskeyAdded(id, member.version(), passkey.createdAt()));
+            SecurityLog.about(id).addKeyValue("passkeyId", passkey.id()).log("passkey added");
+            return passkey;
+        });
+    }
+
+    /// Also ends the member's other logins, because a lost device may be logged in.
+    ///
+    /// @param loginId of the caller
+    /// @return whether the member had this passkey
+    boolean remove(CustomerId id, UUID passkeyId, @Nullable String loginId) {
+        return transaction.execute(_ -> {
+            if (!passkeys.remove(lock(id).id(), passkeyId)) {
+                return false;
+            }
+            sessions.endAllBut(loginId, id);
+            SecurityLog.about(id).addKeyValue("passkeyId", passkeyId).log("passkey removed");
+            return true;
+        });
+    }
+
+    /// The scope names what the member has shown, so a new password or a new second factor makes an
+    /// open challenge worthless.
+    private static String scopeToAdd(Member member, boolean withCode) {
+        return "add " + member.id() + " " + withCode + " " + member.passwordHash();
+    }
+
+    private Member lock(CustomerId id) {
+        return AccountBlocked.check(
+                members.findLockedById(id.value()).orElseThrow(AccountDeleted::new));
+    }
+
+    private void requireRoom(Member member) {
+        if (passkeys.of(member.id()).size() >= PASSKEYS_MAX) {
+            throw new ProblemException(
+                    UserProblem.TOO_MANY_PASSKEYS,
+                    "Remove one of your " + PASSKEYS_MAX + " passkeys first");
+        }
+    }
+
+    private static ProblemException unknown() {
+        return new ProblemException(
+                UserProblem.PASSKEY_UNKNOWN, "Log in another way, and add a new passkey");
+    }
+}

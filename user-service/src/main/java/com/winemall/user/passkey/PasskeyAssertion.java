@@ -1,0 +1,20 @@
+package com.winemall.user.passkey;
+
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+
+/// The result of `navigator.credentials.get`, with its bytes in base64url.
+public record PasskeyAssertion(
+        @NotBlank @Size(max = 200) String challenge,
+        @NotBlank @Size(max = 1364) @Pattern(regexp = "[A-Za-z0-9_-]*") String credentialId,
+        @NotBlank @Size(max = 86) String userHandle,
+        @NotBlank @Size(max = 2048) String clientDataJSON,
+        @NotBlank @Size(max = 1024) String authenticatorData,
+        @NotBlank @Size(max = 1024) String signature) {
+
+    @Override
+    public String toString() {
+        return "(secret)";
+    }
+}

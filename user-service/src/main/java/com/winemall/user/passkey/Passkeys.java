@@ -1,0 +1,131 @@
+package com.winemall.user.passkey;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.SecurityLog;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// The passkeys of members. They are changed only while their member is locked.
+@Component
+public class Passkeys {
+
+    private final JdbcClient jdbc;
+    private final FreshIds ids;
+    private final Clock clock;
+
+    Passkeys(JdbcClient jdbc, FreshIds ids, Clock clock) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Returns the member's passkeys, oldest first.
+    public List<Passkey> of(CustomerId member) {
+        return jdbc.sql(
+                        """
+                        select id, credential_id, name, created_at, last_used_at
+                        from passkey
+                        where customer_id = :member
+                        order by created_at, id
+                        """)
+                .param("member", member.value())
+                .query(new SimplePropertyRowMapper<>(Passkey.class))
+                .list();
+    }
+
+    public Optional<Credential> find(String credentialId) {
+        return jdbc.sql(
+                        "select customer_id, public_key, sign_count from passkey where credential_id = ?")
+                .param(credentialId)
+                .query((row, _) ->
+                        new Credential(
+                                new CustomerId(row.getObject("customer_id", UUID.class)),
+                                credentialId,
+                                row.getBytes("public_key"),
+                                row.getLong("sign_count")))
+                .optional();
+    }
+
+    /// @throws PasskeyRefused if any account has a credential with this id
+    public Passkey add(Credential credential, String name) {
+        var passkey = new Passkey(ids.next(), credential.id(), name, clock.instant(), null);
+        int added =
+                jdbc.sql(
+                                """
+                                insert into passkey
+                                    (id, customer_id, credential_id, public_key, sign_count, name, created_at)
+                                values (:id, :member, :credential, :key, :count, :name, :now)
+                                on conflict (credential_id) do nothing
+                                """)
+                        .param("id", passkey.id())
+                        .param("member", credential.owner().value())
+                        .param("credential", credential.id())
+                        .param("key", credential.publicKey())
+                        .param("count", credential.signCount())
+                        .param("name", name)
+                        .param("now", utc(passkey.createdAt()))
+                        .update();
+        if (added == 0) {
+            throw new PasskeyRefused();
+        }
+        return passkey;
+    }
+
+    /// Notes a login.
+    ///
+    /// @throws PasskeyRefused if the passkey was removed, or its count has changed, since it was
+    ///   read
+    public void use(Credential read, long signCount) {
+        int updated =
+                jdbc.sql(
+                                """
+                                update passkey
+                                set sign_count = :count, last_used_at = :now
+                                where credential_id = :credential and customer_id = :member
+                                  and sign_count = :before
+                                """)
+                        .param("credential", read.id())
+                        .param("member", read.owner().value())
+                        .param("before", read.signCount())
+                        .param("count", signCount)
+                        .param("now", utc(clock.instant()))
+                        .update();
+        if (updated == 0) {
+            throw new PasskeyRefused();
+        }
+    }
+
+    /// @return whether the member had this passkey
+    public boolean remove(CustomerId member, UUID id) {
+        return jdbc.sql("delete from passkey where customer_id = ? and id = ?")
+                        .params(member.value(), id)
+                        .update()
+                == 1;
+    }
+
+    /// Call this when a change of the password or of the second factor ends the member's logins. A
+    /// stranger who could log in until now may have added a passkey.
+    public void removeAll(CustomerId member) {
+        if (jdbc.sql("delete from passkey where customer_id = ?").param(member.value()).update()
+                > 0) {
+            SecurityLog.about(member).log("all passkeys removed");
+        }
+    }
+
+    public record Passkey(
+            UUID id,
+            String credentialId,
+            String name,
+            Instant createdAt,
+            @Nullable Instant lastUsedAt) {}
+}
