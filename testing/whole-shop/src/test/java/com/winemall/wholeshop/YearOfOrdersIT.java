@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 class YearOfOrdersIT {
 
     private static final String SHOP = "http://localhost:8080";
+    private static final Pattern MEMBER = Pattern.compile("/api/users/([0-9a-f-]{36})");
     private static final Path PATHS = Path.of("../../pages/src/main/web/console/paths.json");
 
     private static final List<String> SEARCHES =
@@ -249,10 +251,27 @@ class YearOfOrdersIT {
             calls.stream()
                     .map(call ->
                             CompletableFuture.runAsync(
-                                    () -> MALL.client().get(call, MALL.admin()).expect(200),
+                                    () ->
+                                            MALL.client()
+                                                    .get(call, MALL.admin())
+                                                    .expect(statusOf(call)),
                                     threads))
                     .toList()
                     .forEach(CompletableFuture::join);
+        }
+    }
+
+    /// The tests before this one leave orders of deleted accounts, for whose names the pages ask.
+    private static int statusOf(String call) {
+        var member = MEMBER.matcher(call);
+        try {
+            return member.matches()
+                            && !YearOfOrders.exists(
+                                    "users", "member where id = '%s'".formatted(member.group(1)))
+                    ? 404
+                    : 200;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
         }
     }
 }
