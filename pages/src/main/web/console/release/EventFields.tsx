@@ -162,7 +162,7 @@ export function EventFields({ event }: { event?: SaleEvent }) {
       {end}
       {event ? <PlannedTier of={event} /> : <FirstTier />}
       <label class="check">
-        <input type="checkbox" name="waitingLine" defaultChecked={event?.waitingLine ?? false} />
+        <input type="checkbox" name="waitingLine" defaultChecked={event?.waitingLine ?? true} />
         <span>{text.withQueue}</span>
       </label>
       <Safeguards chosen={event ? safeguardFields(event) : {}} />
