@@ -23,6 +23,7 @@ class FeedRequestsTest {
         assertThat(sent()).hasSize(FeedRequests.CROWD).containsOnly("early\n");
 
         channel.advanceTimeBy(1, TimeUnit.SECONDS);
+        channel.runScheduledPendingTasks();
 
         assertThat(sent()).containsExactly("one\ntwo\n");
     }
