@@ -267,19 +267,27 @@ class MailsIT {
     }
 
     @Test
-    void settling_a_cause_withdraws_its_scheduled_mails_only() {
+    void settling_a_cause_withdraws_only_its_reminder_and_its_request_to_pay() {
         var customer = database.customer("ko");
         var reminder = SomeMails.reminderOf("order", customer, in(60), in(120));
         var other = SomeMails.reminderOf("another", customer, in(60), in(120));
         var accepted = about("order", 1, new Customer(customer));
-        database.write(List.of(reminder, other, accepted));
+        var canceled =
+                new Mail(
+                        mails.newId(),
+                        "order",
+                        null,
+                        new Customer(customer),
+                        SomeMails.canceled(CancelReason.OPERATOR));
+        database.write(List.of(reminder, other, accepted, canceled));
 
-        assertThat(settle("order", "unheard of")).isEqualTo(1);
+        assertThat(settle("order", "unheard of")).isEqualTo(2);
         assertThat(settle("order")).isZero();
 
         assertThat(database.summary(reminder).status()).isEqualTo(MailStatus.WITHDRAWN);
         assertThat(database.summary(other).status()).isEqualTo(MailStatus.PENDING);
-        assertThat(database.summary(accepted).status()).isEqualTo(MailStatus.PENDING);
+        assertThat(database.summary(accepted).status()).isEqualTo(MailStatus.WITHDRAWN);
+        assertThat(database.summary(canceled).status()).isEqualTo(MailStatus.PENDING);
     }
 
     @Test
