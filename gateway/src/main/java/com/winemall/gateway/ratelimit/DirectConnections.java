@@ -2,6 +2,7 @@ package com.winemall.gateway.ratelimit;
 
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
 import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.stereotype.Component;
@@ -15,6 +16,11 @@ class DirectConnections implements NettyServerCustomizer {
     private static final int CONNECTIONS_MAX = 60_000;
     private static final int PER_ADDRESS_MAX = 3_000;
 
+    /// This is more than one address may have, so it cannot push out the connections of all others.
+    private static final int IDLE_MAX = 4_000;
+
+    private static final AttributeKey<Boolean> DIRECT = AttributeKey.valueOf("winemall.direct");
+
     private final Budget connections;
     private final TrustedProxies proxies;
 
@@ -25,7 +31,8 @@ class DirectConnections implements NettyServerCustomizer {
 
     @Override
     public HttpServer apply(HttpServer server) {
-        return server.doOnChannelInit((_, channel, _) -> count(channel));
+        return server.doOnChannelInit((_, channel, _) -> count(channel))
+                .childObserve(new IdleConnections(IDLE_MAX, channel -> channel.hasAttr(DIRECT)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for a connection to close
@@ -36,6 +43,7 @@ class DirectConnections implements NettyServerCustomizer {
             if (lease == null) {
                 channel.close();
             } else {
+                channel.attr(DIRECT).set(true);
                 channel.closeFuture().addListener(_ -> lease.close());
             }
         }

@@ -27,14 +27,15 @@ final class PageRequests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    /// The gateway closes an idle connection after this time.
-    private static final Duration IDLE_MAX = Duration.ofSeconds(74);
+    /// A browser notices at once that the gateway has closed an idle connection. This class has no
+    /// thread for that, and looks at this interval.
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
 
     private final Network network;
     private final Consumer<String> recorder;
     private final Map<String, String> cookies = new LinkedHashMap<>();
     private @Nullable DefaultBHttpClientConnection connection;
-    private long usedAt;
+    private long seenOpenAt;
 
     /// @param recorder is told the method and the path of each request
     PageRequests(Network network, Consumer<String> recorder) {
@@ -106,7 +107,7 @@ final class PageRequests {
             var parts = cookie.getValue().split("[=;]", 3);
             cookies.put(parts[0], parts[1]);
         }
-        usedAt = System.currentTimeMillis();
+        seenOpenAt = System.currentTimeMillis();
         var retryAfter = response.getFirstHeader("Retry-After");
         return new Response(
                 response.getCode(),
@@ -125,9 +126,21 @@ final class PageRequests {
         return opened;
     }
 
-    /// When the connection will have been idle for too long, in milliseconds since 1970.
-    long idleAt() {
-        return connection == null ? Long.MAX_VALUE : usedAt + IDLE_MAX.toMillis();
+    /// When [#closeIfEnded] is due, in milliseconds since 1970.
+    long nextLookAt() {
+        return connection == null ? Long.MAX_VALUE : seenOpenAt + BETWEEN_LOOKS.toMillis();
+    }
+
+    void closeIfEnded() {
+        try {
+            if (connection != null && !connection.isStale()) {
+                seenOpenAt = System.currentTimeMillis();
+            } else {
+                close();
+            }
+        } catch (IOException _) {
+            close();
+        }
     }
 
     void close() {

@@ -144,7 +144,8 @@ final class Tab implements AutoCloseable {
     /// @return null if the time is over, or the connection was lost
     @Nullable String await(long until, Predicate<String> isWanted) {
         while (now() < until) {
-            long next = Math.min(Math.min(until, requests.idleAt()), Math.min(connectAt, pollAt));
+            long next =
+                    Math.min(Math.min(until, requests.nextLookAt()), Math.min(connectAt, pollAt));
             if (socket == null) {
                 LockSupport.parkUntil(next);
             } else {
@@ -164,8 +165,8 @@ final class Tab implements AutoCloseable {
     }
 
     private void doWhatIsDue() {
-        if (now() >= requests.idleAt()) {
-            requests.close();
+        if (now() >= requests.nextLookAt()) {
+            requests.closeIfEnded();
         }
         if (now() >= connectAt) {
             connect(watched);
