@@ -151,7 +151,7 @@ function receive(frame: Frame) {
 async function connect() {
   // If the token cannot be refreshed, the gateway refuses the connection, and the usual retry
   // follows.
-  await refreshIfExpired().catch(() => {});
+  await refreshIfExpired();
   const isMember = isLoggedIn();
   if (socket || document.hidden || !listeners.size || !(isMember || watchers.size)) return;
   clearTimeout(timer);

@@ -56,21 +56,43 @@ function expiry(): number | undefined {
 
 export const isLoggedIn = () => expiry() !== undefined;
 
+const REFRESH_REPEATS = 3;
+
+/** Why the last refresh has failed, until the next one may be sent. */
+let refreshFailure: Away | undefined;
+
 /**
  * Gets a new access token with the member's current rights. All tabs share one lock, because a
  * refresh token can be used only once.
+ *
+ * A failure is returned and not thrown, because much works without a new token. The request is then
+ * repeated in the background: the shop may have spent the token, and accepts it for only 30 s more.
  */
-export async function refresh(seen = expiry()) {
+export async function refresh(
+  seen = expiry(),
+  repeats = REFRESH_REPEATS,
+): Promise<Away | undefined> {
   const refreshOnce = async () => {
-    if (seen !== undefined && seen === expiry())
-      await send("POST", "/api/session/refresh" satisfies PathFor<"POST">);
+    if (seen === undefined || seen !== expiry()) return undefined;
+    if (refreshFailure) return refreshFailure;
+    const response = await send("POST", "/api/session/refresh" satisfies PathFor<"POST">).catch(
+      () => undefined,
+    );
+    if (response && response.status !== 429 && response.status < 500) return undefined;
+
+    const seconds = Number(response?.headers.get("Retry-After")) || 1;
+    const repeat = () => {
+      refreshFailure = undefined;
+      if (repeats) void refresh(seen, repeats - 1);
+    };
+    setTimeout(repeat, 1000 * (seconds + Math.random()));
+    return (refreshFailure = new Away(seconds));
   };
   // Browsers do not offer the Web Locks API on plain HTTP, except on localhost.
-  await (navigator.locks?.request("session", refreshOnce) ?? refreshOnce());
+  return navigator.locks?.request("session", refreshOnce) ?? refreshOnce();
 }
 
-/** Gets a new access token if the present one has expired. Throws [Away] if the shop does not
- * answer. */
+/** Calls [refresh] if the present access token has expired. */
 export async function refreshIfExpired() {
   if ((expiry() ?? Infinity) < Date.now() + 10_000) await refresh();
 }
@@ -139,7 +161,12 @@ async function callForFile(method: string, path: string, options: Call): Promise
   const seen = expiry();
   let response = await send(method, path, init);
   if (seen !== undefined && !path.startsWith("/api/session") && (await isOutdated(response))) {
-    await refresh(seen);
+    const failure = await refresh(seen);
+    // The member is still logged in, so the refusal must not lead to the sign-in page.
+    if (failure) {
+      away.set(true);
+      throw failure;
+    }
     response = await send(method, path, init);
   }
   const body = await response.blob();

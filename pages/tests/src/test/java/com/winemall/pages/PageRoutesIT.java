@@ -110,7 +110,7 @@ class PageRoutesIT {
 
         assertThat(assets).hasSizeGreaterThanOrEqualTo(2);
         assertThat(document).contains("/assets/" + language).doesNotContain("/assets/" + other);
-        assertThat(size).isLessThan(46_500);
+        assertThat(size).isLessThan(46_800);
     }
 
     @ParameterizedTest

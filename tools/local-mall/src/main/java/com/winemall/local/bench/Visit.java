@@ -75,9 +75,7 @@ final class Visit {
         if (arrival != Arrival.WITH_PASSWORD) {
             assets.forEach(tab::get);
         }
-        if (arrival == Arrival.REFRESHING) {
-            tab.call("POST", "/api/session/refresh", "", Map.of(), ATTEMPTS);
-        }
+        long renewAgainAt = arrival == Arrival.REFRESHING ? renew() : 0;
         sale.answers().stream()
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
@@ -85,6 +83,29 @@ final class Visit {
         store = stores < 0 ? null : field(document.substring(stores), "id");
         results.loads.addSince(began);
         tab.connect(List.of(sale.state(), "/api/closure"));
+        for (int attempt = 1; renewAgainAt != 0; attempt++) {
+            if (attempt == ATTEMPTS) {
+                throw new IllegalStateException("the login was not renewed");
+            }
+            tab.idleUntil(renewAgainAt);
+            renewAgainAt = renew();
+        }
+    }
+
+    /// Renews the login as `session.ts` does: after a failure, the page goes on without a token.
+    ///
+    /// @return when to repeat the request; 0 if it has succeeded
+    private long renew() {
+        var response = tab.send("POST", "/api/session/refresh", "", Map.of());
+        if (response.status() / 100 == 2) {
+            return 0;
+        }
+        var what = "POST /api/session/refresh answered " + response.status();
+        if (!response.isTemporary()) {
+            throw new IllegalStateException(what);
+        }
+        results.setback(what);
+        return now() + 1000L * Math.max(1, response.retryAfter()) + between(0, 1000);
     }
 
     private void logIn(Login login, List<String> assets) {
