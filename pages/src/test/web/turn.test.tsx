@@ -2,7 +2,7 @@ import { render } from "preact";
 import { useEffect } from "preact/hooks";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { away } from "../../main/web/common/session";
+import { away, Away, call } from "../../main/web/common/session";
 import { TurnNotice, useTurn } from "../../main/web/storefront/account/useTurn";
 
 const enter = vi.hoisted(() => vi.fn<() => Promise<void>>());
@@ -76,6 +76,19 @@ test.each([
 
   expect(await logIn(more)).toBe(false);
   expect(shop).toHaveBeenCalledOnce();
+});
+
+test("a request that spends something is repeated only after the rate limit", async () => {
+  shop.mockImplementationOnce(refusal(429, "TOO_MANY_REQUESTS")).mockImplementation(busy);
+  const body = { email: "ann@example.com", password: "a long secret" };
+
+  const outcome = turn
+    .onceInTurn(() => call("POST", "/api/session/link", { body }))
+    .catch((error: unknown) => error);
+  await vi.runAllTimersAsync();
+
+  expect(await outcome).toBeInstanceOf(Away);
+  expect(shop).toHaveBeenCalledTimes(2);
 });
 
 test("a form that the customer has left repeats nothing", async () => {

@@ -47,7 +47,7 @@ export function ClaimPage() {
 function Claim({ token }: { token: string }) {
   const [account, setAccount] = useState<Api["AccountToClaim"]>();
   const { isBusy, problem, run } = useAction();
-  const { inTurn, logIn } = useTurn();
+  const { onceInTurn, logIn } = useTurn();
   useEffect(() => {
     void run(async () =>
       setAccount(await call("POST", "/api/auth/account-claims/previews", { body: { token } })),
@@ -58,7 +58,7 @@ function Claim({ token }: { token: string }) {
     const { name = "", password = "", advertising } = fieldsOf(event);
     void run(async () => {
       const body = { token, name, password, locale, advertising: !!advertising };
-      await inTurn(() => call("PUT", CLAIMS, { body }));
+      await onceInTurn(() => call("PUT", CLAIMS, { body }));
       await logIn({ email, password }, null);
     });
   };

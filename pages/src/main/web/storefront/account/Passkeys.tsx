@@ -28,22 +28,28 @@ const DEVICES = ["iPhone", "iPad", "Android", "Mac", "Windows", "Linux"];
 export function PasskeyButton() {
   const [query] = useQuery();
   const { isBusy, problem, run } = useAction();
-  const { inTurn } = useTurn();
+  const { inTurn, onceInTurn } = useTurn();
   const logIn = async (body: Api["PasskeyAssertion"]) => {
-    await inTurn(() => call("POST", "/api/session/passkey", { body })).catch((error: unknown) => {
-      if (isRefusal(error, "PASSKEY_UNKNOWN")) localStorage.removeItem(HISTORY);
-      throw error;
-    });
+    await onceInTurn(() => call("POST", "/api/session/passkey", { body })).catch(
+      (error: unknown) => {
+        if (isRefusal(error, "PASSKEY_UNKNOWN")) localStorage.removeItem(HISTORY);
+        throw error;
+      },
+    );
     localStorage.setItem(HISTORY, "used");
     await inTurn(() => enter(query.get("then")));
   };
-  const stopSuggesting = useSuggestion((answer) => void run(() => logIn(answer)));
+  const suggestAgain = (error: unknown): never => {
+    suggestion.start();
+    throw error;
+  };
+  const suggestion = useSuggestion((answer) => void run(() => logIn(answer)));
   if (!canUsePasskeys()) return null;
 
   const ask = async () => {
     // A browser runs only one request for a passkey at a time.
-    stopSuggesting();
-    await logIn(await inTurn(askForPasskey));
+    suggestion.stop();
+    await inTurn(askForPasskey).then(logIn).catch(suggestAgain);
   };
   return (
     <>
@@ -61,11 +67,13 @@ export function PasskeyButton() {
 }
 
 /**
- * Lets the browser suggest passkeys in the address field (conditional UI), and returns a function
- * that stops it. The challenge costs a request, so only a browser that has used a passkey asks.
+ * Lets the browser suggest passkeys in the address field (conditional UI), and returns functions
+ * that stop and restart it. The challenge costs a request, so only a browser that has used a passkey
+ * asks.
  */
 function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
   const request = useRef<AbortController>();
+  const isOpen = useRef(true);
   const timer = useRef<number>();
   const stop = () => {
     clearTimeout(timer.current);
@@ -79,11 +87,18 @@ function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
     // The member has not asked for this, so a failure is not shown. The button still works.
     await askForPasskey({ mediation: "conditional", signal }).then(onChosen, () => {});
   };
+  const start = () => {
+    if (isOpen.current && canUsePasskeys() && localStorage.getItem(HISTORY) === "used")
+      void suggest();
+  };
   useEffect(() => {
-    if (canUsePasskeys() && localStorage.getItem(HISTORY) === "used") void suggest();
-    return stop;
+    start();
+    return () => {
+      isOpen.current = false;
+      stop();
+    };
   }, []);
-  return stop;
+  return { start, stop };
 }
 
 /** Offers a passkey until this browser has used one, or the member has declined. */

@@ -63,14 +63,14 @@ function FirstTime({ login }: { login: Login }) {
   const isKnown = login.outcome === "ADDRESS_KNOWN";
   const [isLinking, setLinking] = useState(isKnown);
   const { isBusy, problem, run } = useAction();
-  const { inTurn } = useTurn();
+  const { onceInTurn } = useTurn();
   const submit = (event: SubmitEvent) => {
     const { name = "", email = "", password = "", advertising } = fieldsOf(event);
     const body = { name, email, locale, advertising: !!advertising };
     const link = () => call("POST", "/api/session/link", { body: { email, password } });
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
-      if (isLinking) await inTurn(link);
+      if (isLinking) await onceInTurn(link);
       else await signUpOrClaim(email, signUp);
       await goOn();
     });

@@ -14,19 +14,22 @@ const isTemporary = (error: unknown): error is Away | Refused =>
   (error instanceof Refused &&
     ["TOO_MANY_REQUESTS", "REQUEST_IN_PROGRESS"].includes(error.problem.code));
 
+const isLimited = (error: unknown): error is Refused =>
+  error instanceof Refused && error.problem.code === "TOO_MANY_REQUESTS";
+
 /** Sends the requests of a login or a form with a password, which wait for their turn at the gateway. */
 export function useTurn() {
   const isOpen = useRef(true);
   useEffect(() => () => void (isOpen.current = false), []);
 
   /** Repeats a request that the shop could not take, until the customer leaves the form. */
-  async function inTurn<T>(send: () => Promise<T>): Promise<T> {
+  async function inTurn<T>(send: () => Promise<T>, mayRepeat = isTemporary): Promise<T> {
     const deadline = Date.now() + PATIENCE;
     for (let attempt = 1; ; attempt++) {
       try {
         return await send();
       } catch (error) {
-        if (!isTemporary(error) || Date.now() >= deadline) throw error;
+        if (!mayRepeat(error) || Date.now() >= deadline) throw error;
         // The shop has answered, so the page shows [TurnNotice] instead of an outage.
         if (error.retryAfter) away.set(false);
         const seconds = Math.max(Math.min(attempt, PAUSE_SECONDS_MAX), error.retryAfter ?? 0);
@@ -36,6 +39,12 @@ export function useTurn() {
     }
   }
 
+  /**
+   * Like [inTurn], for a request that spends a proof or a link. It is repeated only after the rate
+   * limit, because after a timeout or a 503 it may have taken effect.
+   */
+  const onceInTurn = <T,>(send: () => Promise<T>) => inTurn(send, isLimited);
+
   async function logIn(credentials: Api["Credentials"], then: string | null) {
     const send = () => call("POST", "/api/session", { body: credentials });
     // A repeated code of a second factor may be spent or expired, and would count as a wrong one.
@@ -43,7 +52,7 @@ export function useTurn() {
     await inTurn(() => enter(then));
   }
 
-  return { inTurn, logIn };
+  return { inTurn, onceInTurn, logIn };
 }
 
 /** Tells the customer why a form takes long. Screen readers need the element before its text. */

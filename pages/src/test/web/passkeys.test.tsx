@@ -1,0 +1,31 @@
+import { render } from "preact";
+import { act } from "preact/test-utils";
+import { expect, test, vi } from "vitest";
+import { Refused } from "../../main/web/common/session";
+import { PasskeyButton } from "../../main/web/storefront/account/Passkeys";
+
+const askForPasskey = vi.hoisted(() =>
+  vi.fn<(options?: CredentialRequestOptions) => Promise<never>>(),
+);
+vi.mock("../../main/web/storefront/account/webAuthn", () => ({
+  askForPasskey,
+  canUsePasskeys: () => true,
+}));
+vi.mock("../../main/web/messages/later", () => ({ passkeyTexts: {} }));
+vi.mock("../../main/web/common/Failure", () => ({ Failure: () => null }));
+vi.mock("../../main/web/common/format", () => ({}));
+vi.mock("../../main/web/common/shop", () => ({ shop: {} }));
+
+test("the browser suggests passkeys again after the member has cancelled the button's request", async () => {
+  localStorage.setItem("passkey", "used");
+  vi.stubGlobal("PublicKeyCredential", { isConditionalMediationAvailable: async () => true });
+  askForPasskey.mockRejectedValue(new Refused({ status: 0, code: "PASSKEY_NOT_USED" }));
+  await act(() => render(<PasskeyButton />, document.body));
+
+  document.querySelector("button")!.click();
+
+  await expect
+    .poll(() => askForPasskey.mock.calls.map(([options]) => options?.mediation))
+    .toEqual(["conditional", undefined, "conditional"]);
+  await act(() => render(null, document.body));
+});
