@@ -113,8 +113,8 @@ public class Passkeys {
                 == 1;
     }
 
-    /// Call this when a change of the password or of the second factor ends the member's logins. A
-    /// stranger who could log in until now may have added a passkey.
+    /// Call this when a change of the password, the second factor or the role ends the member's
+    /// logins. A stranger who could log in until now may have added a passkey.
     public void removeAll(CustomerId member) {
         if (jdbc.sql("delete from passkey where customer_id = ?").param(member.value()).update()
                 > 0) {

@@ -15,6 +15,7 @@ import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.Revocations;
 import com.winemall.user.session.Sessions;
@@ -33,6 +34,7 @@ class StaffRoles {
     private static final Logger log = LoggerFactory.getLogger(StaffRoles.class);
     private static final Duration INVITED_FOR = Duration.ofDays(7);
 
+    private final Passkeys passkeys;
     private final Administrators administrators;
     private final Members members;
     private final RegisterMembersHandler registerMembers;
@@ -45,6 +47,7 @@ class StaffRoles {
     private final Clock clock;
 
     StaffRoles(
+            Passkeys passkeys,
             Administrators administrators,
             Members members,
             RegisterMembersHandler registerMembers,
@@ -55,6 +58,7 @@ class StaffRoles {
             RoleChangeEntries history,
             FreshIds ids,
             Clock clock) {
+        this.passkeys = passkeys;
         this.administrators = administrators;
         this.members = members;
         this.registerMembers = registerMembers;
@@ -177,5 +181,10 @@ class StaffRoles {
         members.saveAndFlush(member);
         // Staff log in with their password.
         sessions.endAllFromProviders(member.id());
+        if (!member.hasPassword()) {
+            // These passkeys, and the logins with them, rest on a provider's login alone.
+            passkeys.removeAll(member.id());
+            sessions.endAllBut(null, member.id());
+        }
     }
 }

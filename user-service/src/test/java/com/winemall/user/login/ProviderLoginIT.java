@@ -388,6 +388,27 @@ class ProviderLoginIT {
                 .isEqualTo("403 FRESH_LOGIN_REQUIRED");
     }
 
+    @Test
+    void a_passkey_that_rests_on_a_provider_ends_with_its_logins_when_its_member_becomes_staff() {
+        arrive(browser, "kakao");
+        browser.signUp(email);
+        var device = new Device();
+        device.addTo(api, browser.bearer(), Map.of());
+        browser.keepCookies(device.logIn(api).headers());
+        var id = browser.me().text("id");
+        api.post(
+                "/api/staff",
+                Map.of("email", email, "role", "SUPPORT"),
+                Api.bearer(api.administratorToken()));
+
+        var accepted =
+                api.post("/api/staff/acceptances", Map.of("token", lastLink(id)), browser.bearer());
+
+        assertThat(accepted.outcome()).isEqualTo("204");
+        assertThat(device.logIn(api).outcome()).isEqualTo("401 PASSKEY_UNKNOWN");
+        assertThat(browser.refresh().outcome()).isEqualTo("401 BAD_CREDENTIALS");
+    }
+
     private Answer arrive(Browser in, String provider) {
         return in.comeBack(provider, PROVIDERS.logIn(in.begin(provider), person));
     }
