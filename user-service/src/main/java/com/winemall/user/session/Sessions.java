@@ -134,7 +134,7 @@ public class Sessions implements KeepsRows {
     }
 
     private Renewal reused(Found found) {
-        if (found.endedBecause() == null && end("id = :key", found.loginId(), Reason.REUSED)) {
+        if (found.endedBecause() == null && endInBatch(found.loginId(), Reason.REUSED)) {
             log.atWarn()
                     .addKeyValue("customerId", found.customerId())
                     .log("refresh token reused; login ended");
@@ -145,12 +145,19 @@ public class Sessions implements KeepsRows {
     /// Ends a login that [may not go on][Session#mayGoOn].
     @Transactional(propagation = Propagation.MANDATORY)
     public void expire(CustomerId customerId, Session session) {
-        if (end("id = :key", session.id(), Reason.LOGGED_OUT)) {
+        if (endInBatch(session.id(), Reason.LOGGED_OUT)) {
             log.atInfo()
                     .addKeyValue("customerId", customerId)
                     .addKeyValue("loginId", session.id())
                     .log("login expired");
         }
+    }
+
+    /// The few batches that end logins take turns, so that they cannot deadlock. Sorting would not
+    /// do, because a batch ends its stolen logins before it knows which others have expired.
+    private boolean endInBatch(UUID loginId, Reason reason) {
+        jdbc.sql("select pg_advisory_xact_lock(hashtext('ending logins'))").query().singleRow();
+        return end("id = :key", loginId, reason);
     }
 
     /// Ends the login of a refresh token, if there is one.

@@ -3,12 +3,14 @@ package com.winemall.user.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.UserServiceTest;
+import com.winemall.user.session.Sessions.Use;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +25,13 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class RenewalBatchIT {
 
+    private final RenewLoginsHandler handler;
     private final Api api;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
-    RenewalBatchIT(Api api, TestClock clock, JdbcClient jdbc) {
+    RenewalBatchIT(RenewLoginsHandler handler, Api api, TestClock clock, JdbcClient jdbc) {
+        this.handler = handler;
         this.api = api;
         this.clock = clock;
         this.jdbc = jdbc;
@@ -79,6 +83,20 @@ class RenewalBatchIT {
         var batches = AtOnce.run(6, i -> renew(0, i % 2 == 0 ? tokens : tokens.reversed()));
 
         assertThat(batches).flatMap(RenewalBatchIT::outcomes).hasSize(18).containsOnly("204");
+    }
+
+    @Test
+    void batches_that_end_the_same_logins_in_opposite_orders_do_not_deadlock() {
+        var first = Stream.generate(() -> api.aMember().refreshToken()).limit(4).toList();
+        var second = renew(0, first).valueStream().map(RenewalBatchIT::successorIn).toList();
+        renew(0, second);
+
+        // The controller would hide a deadlock, by renewing each login alone.
+        var batches = AtOnce.run(2, i -> handler.renew(uses(i == 0 ? first : second.reversed())));
+
+        assertThat(batches.stream().flatMap(List::stream))
+                .hasSize(8)
+                .hasOnlyElementsOfType(RenewLoginsHandler.Outcome.Refused.class);
     }
 
     @Test
@@ -134,5 +152,9 @@ class RenewalBatchIT {
                 .filter(parts -> parts[0].equals(name))
                 .findFirst()
                 .orElseThrow()[1];
+    }
+
+    private static List<Use> uses(List<String> tokens) {
+        return tokens.stream().map(it -> new Use(new Secret(it), false, Duration.ZERO)).toList();
     }
 }
