@@ -84,11 +84,6 @@ class SigningKeyStore implements SmartLifecycle {
         return PHASE;
     }
 
-    /// The key to sign with.
-    SigningKey newest() {
-        return held().newest();
-    }
-
     /// Signs a token with the newest key.
     Secret sign(JWTClaimsSet claims) {
         var keys = held();
@@ -141,7 +136,7 @@ class SigningKeyStore implements SmartLifecycle {
     }
 
     /// Newest first.
-    private List<SigningKey> read() {
+    List<SigningKey> read() {
         return jdbc.sql(
                         """
                         select kid, public_key, private_key

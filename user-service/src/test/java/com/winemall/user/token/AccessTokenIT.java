@@ -113,7 +113,7 @@ class AccessTokenIT {
     @Test
     void tokens_of_other_issuers_are_refused() throws JOSEException {
         var member = new CustomerId(UUID.fromString(api.aMember().id()));
-        var ours = keys.newest();
+        var ours = keys.read().getFirst();
         var now = clock.instant();
 
         var symmetric =

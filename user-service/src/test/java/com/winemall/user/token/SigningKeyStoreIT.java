@@ -2,8 +2,11 @@ package com.winemall.user.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
@@ -40,7 +43,7 @@ class SigningKeyStoreIT {
 
     @Test
     void instances_that_start_together_agree_on_one_key() {
-        var kids = AtOnce.run(3, _ -> start().newest().kid());
+        var kids = AtOnce.run(3, _ -> kidOfSigner(start()));
 
         assertThat(kids.stream().distinct()).hasSize(1);
         assertThat(jdbc.sql("select count(*) from signing_key").query(Integer.class).single())
@@ -49,17 +52,17 @@ class SigningKeyStoreIT {
 
     @Test
     void a_restart_uses_the_stored_key() {
-        var before = start().newest();
+        var before = start().read().getFirst();
         clock.advance(Duration.ofDays(100));
 
-        var after = start().newest();
+        var after = start().read().getFirst();
 
         assertThat(after).isEqualTo(before);
     }
 
     @Test
     void the_private_key_is_stored_encrypted() throws Exception {
-        var key = start().newest();
+        var key = start().read().getFirst();
         var stored = jdbc.sql("select private_key from signing_key").query(byte[].class).single();
         var factory = KeyFactory.getInstance("RSA");
 
@@ -84,19 +87,19 @@ class SigningKeyStoreIT {
     @Test
     void a_newer_key_signs_while_the_older_one_is_still_published() {
         var keys = start();
-        var older = keys.newest().kid();
+        var older = kidOfSigner(keys);
         var newer = addGeneration(2);
 
         keys.reread();
 
-        assertThat(keys.newest().kid()).isEqualTo(newer);
+        assertThat(kidOfSigner(keys)).isEqualTo(newer);
         assertThat(kidsPublishedBy(keys)).containsExactly(newer, older);
     }
 
     @Test
     void a_retired_key_is_published_no_more_and_the_last_one_is_replaced() {
         var keys = start();
-        var first = keys.newest().kid();
+        var first = kidOfSigner(keys);
 
         jdbc.sql("update signing_key set retired_at = now()").update();
         keys.reread();
@@ -148,5 +151,10 @@ class SigningKeyStoreIT {
         new ResourceDatabasePopulator(new ClassPathResource("db/migration/V1__schema.sql"))
                 .execute(database);
         return JdbcClient.create(database);
+    }
+
+    private static String kidOfSigner(SigningKeyStore keys) {
+        var token = keys.sign(new JWTClaimsSet.Builder().subject("anna").build());
+        return assertDoesNotThrow(() -> SignedJWT.parse(token.value())).getHeader().getKeyID();
     }
 }
