@@ -89,13 +89,19 @@ final class Bundle {
         return entryPoints;
     }
 
+    /// Returns the language whose texts the page will probably ask for.
+    ///
+    /// @param first the browser's first language
+    Language languageOf(String entryPoint, @Nullable String first) {
+        return Languages.accepted(
+                first, Objects.requireNonNull(documents.get(entryPoint)).keySet());
+    }
+
     /// @param head the title and what else describes the page; see [Head]
-    /// @param first the browser's first language, whose texts the page will probably ask for
-    Content document(String entryPoint, ShopView shop, String head, @Nullable String first) {
+    /// @param language from [#languageOf]
+    Content document(String entryPoint, ShopView shop, String head, Language language) {
         var translated = Objects.requireNonNull(documents.get(entryPoint));
-        var document =
-                Objects.requireNonNull(
-                        translated.get(Languages.accepted(first, translated.keySet())));
+        var document = Objects.requireNonNull(translated.get(language));
         return compressed.get(
                 new Variant(document, shop, head),
                 variant -> new Content(variant.html().getBytes(UTF_8)));

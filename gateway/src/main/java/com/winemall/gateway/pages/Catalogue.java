@@ -49,16 +49,15 @@ class Catalogue {
         return one("/api/events/", id);
     }
 
-    /// Returns a release of this wine that is planned or open. Completes empty if there is none, or
-    /// if the service gives no answer.
+    /// Returns a release of this wine that is planned or open. Completes empty if there is none,
+    /// and fails if the service gives no usable answer.
     Mono<JsonNode> releaseOf(String wineId) {
         return parsed(shared.getRecent("/api/events?size=" + PAGE_SIZE, null))
                 .flatMapIterable(page -> page.path("content").values())
                 .filter(release ->
                         wineId.equalsIgnoreCase(release.path("productId").asString(""))
                                 && !release.path("status").asString("").equals("CLOSED"))
-                .next()
-                .onErrorComplete();
+                .next();
     }
 
     Flux<JsonNode> wines() {

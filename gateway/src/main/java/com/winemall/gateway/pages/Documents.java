@@ -2,10 +2,12 @@ package com.winemall.gateway.pages;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.contracts.Language;
 import com.winemall.gateway.shared.Clearance;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Providers;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.ShopUrl;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +47,7 @@ class Documents {
 
     private static final int VARIANTS_MAX = 100;
 
+    private final ShopUrl shopUrl;
     private final Cache<Variant, Written> written =
             Caffeine.newBuilder().maximumSize(VARIANTS_MAX).executor(Runnable::run).build();
 
@@ -58,6 +61,7 @@ class Documents {
     private final Clock clock;
 
     Documents(
+            ShopUrl shopUrl,
             Supplier<Bundle> bundle,
             PageSettings pages,
             Providers providers,
@@ -66,6 +70,7 @@ class Documents {
             Heads heads,
             Preloads preloads,
             Clock clock) {
+        this.shopUrl = shopUrl;
         this.bundle = bundle;
         this.entryPoints = bundle.get().entryPoints();
         this.shop = shop;
@@ -92,7 +97,9 @@ class Documents {
                 heads.listed().contains(asked.page())
                         ? asked
                         : new PageAddress(asked.origin(), asked.page(), "");
-        var variant = new Variant(address, languageOf(request), Clearance.of(member));
+        var variant =
+                new Variant(
+                        address, languageOf(entryPointOf(address), request), Clearance.of(member));
         var now = new Moment(clock.instant().getEpochSecond(), settings.get());
         var last = written.getIfPresent(variant);
         return last != null && last.at().equals(now)
@@ -101,10 +108,10 @@ class Documents {
     }
 
     Document notFound(String entryPoint, HttpHeaders request) {
-        return notFound(entryPoint, languageOf(request));
+        return notFound(entryPoint, languageOf(entryPoint, request));
     }
 
-    private Document notFound(String entryPoint, @Nullable String language) {
+    private Document notFound(String entryPoint, Language language) {
         return document(entryPoint, HttpStatus.NOT_FOUND, heads.unlisted(), language, false);
     }
 
@@ -112,7 +119,7 @@ class Documents {
     /// their share of calls.
     private Mono<Document> write(Variant variant, Moment now, @Nullable Jwt member) {
         var address = variant.address();
-        var entryPoint = Objects.requireNonNull(entryPoints.get(address.page()));
+        var entryPoint = entryPointOf(address);
         // Catalogue has logged the cause of an error. The document is served anyway, and its script
         // then asks the service itself.
         var head =
@@ -137,9 +144,12 @@ class Documents {
                 .switchIfEmpty(Mono.fromSupplier(() -> notFound(entryPoint, variant.language())));
     }
 
+    /// A document has links to the origin of its request, which a visitor must not choose for
+    /// others.
     private boolean isPublic(Variant variant) {
         var page = variant.address().page();
         return variant.clearance() == Clearance.VISITOR
+                && shopUrl.allows(variant.address().origin())
                 && heads.isOpenToAll()
                 && (heads.listed().contains(page) || PUBLIC_UNLISTED.contains(page));
     }
@@ -148,21 +158,26 @@ class Documents {
             String entryPoint,
             HttpStatus status,
             String head,
-            @Nullable String language,
+            Language language,
             boolean isPublic) {
         var content = bundle.get().document(entryPoint, shop.get(), head, language);
         var policy = entryPoint.equals(Bundle.PAYMENT) ? paymentPolicy : POLICY;
         return new Document(status, content, policy, isPublic);
     }
 
+    private String entryPointOf(PageAddress address) {
+        return Objects.requireNonNull(entryPoints.get(address.page()));
+    }
+
     /// The page looks only at the browser's first language.
-    private static @Nullable String languageOf(HttpHeaders request) {
+    private Language languageOf(String entryPoint, HttpHeaders request) {
         var accepted = request.getFirst(HttpHeaders.ACCEPT_LANGUAGE);
-        return accepted == null ? null : accepted.split(",", 2)[0];
+        return bundle.get()
+                .languageOf(entryPoint, accepted == null ? null : accepted.split(",", 2)[0]);
     }
 
     /// Everything about a request that its document depends on.
-    private record Variant(PageAddress address, @Nullable String language, Clearance clearance) {}
+    private record Variant(PageAddress address, Language language, Clearance clearance) {}
 
     private record Moment(long second, ShopSettings settings) {}
 

@@ -47,13 +47,16 @@ class WinePictureRoute {
                 heads.isOpenToAll()
                         ? catalogue.wine(request.pathVariable("id")).map(Heads::picture)
                         : Mono.<String>empty();
-        // Catalogue has logged the cause of an error.
-        return picture.onErrorComplete()
-                .defaultIfEmpty(Heads.ANY_BOTTLE)
-                .flatMap(path ->
-                        ServerResponse.status(HttpStatus.FOUND)
-                                .location(URI.create(path))
-                                .cacheControl(FOR_A_WHILE)
-                                .build());
+        // Catalogue has logged the cause of an error. No cache may keep the substitute for it.
+        return picture.defaultIfEmpty(Heads.ANY_BOTTLE)
+                .flatMap(path -> redirectTo(path, FOR_A_WHILE))
+                .onErrorResume(_ -> redirectTo(Heads.ANY_BOTTLE, CacheControl.noStore()));
+    }
+
+    private static Mono<ServerResponse> redirectTo(String path, CacheControl caching) {
+        return ServerResponse.status(HttpStatus.FOUND)
+                .location(URI.create(path))
+                .cacheControl(caching)
+                .build();
     }
 }

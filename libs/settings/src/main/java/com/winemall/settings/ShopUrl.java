@@ -40,4 +40,9 @@ public record ShopUrl(@DefaultValue("") String url) {
     public URI base() {
         return configured().orElse(GATEWAY);
     }
+
+    /// Whether this may be the shop's origin. Any origin may be if the URL is not set.
+    public boolean allows(String origin) {
+        return url.isEmpty() || url.equals(origin);
+    }
 }

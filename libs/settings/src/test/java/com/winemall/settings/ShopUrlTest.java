@@ -44,4 +44,13 @@ class ShopUrlTest {
         assertThat(unset.configured()).isEmpty();
         assertThat(unset.base()).hasToString("http://localhost:8080");
     }
+
+    @Test
+    void a_url_that_is_set_allows_no_other_origin() {
+        var url = new ShopUrl("https://Shop.example:443/");
+
+        assertThat(url.allows("https://shop.example")).isTrue();
+        assertThat(url.allows("https://other.example")).isFalse();
+        assertThat(new ShopUrl("").allows("https://other.example")).isTrue();
+    }
 }

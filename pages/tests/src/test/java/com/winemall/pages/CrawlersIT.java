@@ -135,6 +135,13 @@ class CrawlersIT {
         assertThat(pictureOf("/products/" + FakeShop.FAILING)).isEqualTo("/bottles/red.png");
     }
 
+    @Test
+    void the_substitute_for_a_picture_that_could_not_be_read_is_not_stored() throws Exception {
+        var answer = get("/products/" + FakeShop.FAILING + "/picture", BodyHandlers.discarding());
+
+        assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
+    }
+
     private String pictureOf(String wine) throws Exception {
         var answer = get(wine + "/picture", BodyHandlers.discarding());
         assertThat(answer.statusCode()).isEqualTo(302);
