@@ -10,7 +10,7 @@ x-container: &container
   logging: *logging
   restart: unless-stopped
   read_only: true
-  # Netty and Conscrypt extract their native libraries there and load them.
+  # The native libraries of Netty, Conscrypt and libsodium are extracted there and loaded.
   tmpfs: /tmp:exec,size=64m
   cap_drop: [ALL]
   security_opt: [no-new-privileges:true]

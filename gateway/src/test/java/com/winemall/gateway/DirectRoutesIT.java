@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,5 +87,19 @@ class DirectRoutesIT {
 
         assertThat(head.header("Content-Length"))
                 .isEqualTo(client.get("/basket").header("Content-Length"));
+    }
+
+    @Test
+    void too_many_headers_are_refused() {
+        var client = Client.of(port);
+        var request = client.to("/api/closure").headers(OWN_PAGE);
+        IntStream.range(0, 91).forEach(i -> request.header("X-" + i, "1"));
+
+        assertThat(client.send(request).code()).isEqualTo("INVALID_REQUEST");
+    }
+
+    @Test
+    void a_document_has_no_web_socket() {
+        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/basket"))).isEqualTo(400);
     }
 }

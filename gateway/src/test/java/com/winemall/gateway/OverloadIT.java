@@ -79,6 +79,16 @@ class OverloadIT {
     }
 
     @Test
+    void a_shared_answer_is_refused_only_to_a_poll() {
+        letWait(6_000);
+        var client = Client.of(port);
+        var request = client.to("/api/closure").header("Sec-Fetch-Site", "same-origin");
+
+        assertThat(client.send(request).status()).isEqualTo(200);
+        assertThat(client.send(request.headers(POLL)).status()).isEqualTo(503);
+    }
+
+    @Test
     void pushes_wait_until_the_entries_are_answered() {
         var release = "/api/events/" + UUID.randomUUID();
         try (var page = OpenPage.ofVisitor(port, "/api/live")) {

@@ -94,8 +94,22 @@ class RenewalsIT {
     }
 
     @Test
-    void a_cookie_that_is_no_token_is_left_out_and_the_refusal_is_passed_on() {
-        var response = renew(Client.of(port), "x".repeat(65));
+    void a_cookie_that_is_no_token_is_routed_instead_of_being_queued() {
+        assertThat(renew(Client.of(port), "x".repeat(65)).status()).isEqualTo(200);
+        assertThat(batches).isEmpty();
+    }
+
+    @Test
+    void visitors_do_not_use_up_the_renewals_of_their_address() {
+        var client = Client.of(port);
+        assertThat(IntStream.range(0, 80).map(_ -> client.get("/api/live").status())).contains(429);
+
+        assertThat(renewAtOnce(client, 10)).extracting(Client.Response::status).containsOnly(204);
+    }
+
+    @Test
+    void a_refusal_is_passed_on() {
+        var response = renew(Client.of(port), "unknown");
 
         assertThat(response.status()).isEqualTo(401);
         assertThat(response.code()).isEqualTo("BAD_CREDENTIALS");
@@ -135,7 +149,7 @@ class RenewalsIT {
 
     private static Reply replyTo(JsonNode renewal) {
         var token = renewal.get("token").asString();
-        return token.isEmpty()
+        return token.equals("unknown")
                 ? new Reply(401, List.of("refresh="), "{\"code\":\"BAD_CREDENTIALS\"}")
                 : new Reply(
                         204,

@@ -53,6 +53,11 @@ class LiveRoute implements DirectRoute {
     }
 
     @Override
+    public boolean hasWebSocket() {
+        return true;
+    }
+
+    @Override
     public Mono<Void> answer(DirectExchange exchange) {
         return callers.admit(
                 exchange, exchange.path().equals(FOR_ALL), token -> connect(exchange, token));

@@ -99,7 +99,9 @@ public class LoadShedding implements WebFilter {
                 Mono.just(response.bufferFactory().wrap(busyPage(response.getHeaders()))));
     }
 
-    /// Whether a request that does not pass this filter has to be refused now.
+    /// Whether a request that does not pass this filter has to be refused now. A shared answer is
+    /// refused only to a poll: it costs little more than a refusal, and its calls have a budget. A
+    /// request beyond that budget is routed, and then passes this filter.
     public boolean sheds(HttpMethod method, String path, HttpHeaders headers) {
         return sheds(priorityOf(method, path, headers));
     }

@@ -56,8 +56,15 @@ public class RateLimiter {
 
     /// Like [#acquire], with buckets that only this gateway has. This is for the requests that each
     /// visitor of a crowd sends, which cost less than a call to Redis.
-    public Permit acquireLocally(boolean credentials, Client client) {
-        return permit(local.take(bucketsOf(client, credentials)));
+    public Permit acquireLocally(Client client) {
+        return permit(local.take(bucketsOf(client, false)));
+    }
+
+    /// Like [#acquireLocally], with a bucket for renewals alone. A renewal has no access token, so
+    /// it would otherwise compete with all that the visitors at its address request.
+    public Permit acquireRenewal(Client client) {
+        var address = new Limit("a:r:" + client.network(), settings.ordinary().address());
+        return permit(local.take(List.of(address)));
     }
 
     private List<Limit> bucketsOf(Client client, boolean credentials) {

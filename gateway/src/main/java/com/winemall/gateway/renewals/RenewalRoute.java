@@ -57,7 +57,7 @@ class RenewalRoute implements DirectRoute {
     @Override
     public Mono<Void> answer(DirectExchange exchange) {
         var client = new Client(null, exchange.address());
-        if (limits.acquireLocally(false, client) instanceof Permit.Later(var delay)) {
+        if (limits.acquireRenewal(client) instanceof Permit.Later(var delay)) {
             return exchange.tooManyRequests(delay);
         }
         if (!exchange.isSameOrigin()) {
@@ -65,17 +65,14 @@ class RenewalRoute implements DirectRoute {
                     GatewayProblem.FORBIDDEN,
                     "Cookies are accepted only with requests from the shop's own pages");
         }
-        return Mono.fromFuture(
-                        queue.add(tokenOf(exchange), exchange.isHttps(), places.take(client, 1)))
+        var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
+        if (token == null || !TOKEN.matcher(token).matches()) {
+            // user-service refuses the routed request, and clears the cookies.
+            return exchange.passOn();
+        }
+        return Mono.fromFuture(queue.add(token, exchange.isHttps(), places.take(client, 1)))
                 .flatMap(reply ->
                         reply.map(it -> send(it, exchange)).orElseGet(exchange::unavailable));
-    }
-
-    /// Returns an empty string if there is no token. user-service refuses it and clears the
-    /// cookies.
-    private static String tokenOf(DirectExchange exchange) {
-        var cookie = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
-        return cookie != null && TOKEN.matcher(cookie).matches() ? cookie : "";
     }
 
     private Mono<Void> send(Reply reply, DirectExchange exchange) {

@@ -39,7 +39,7 @@ public class Callers {
                     var client =
                             new Client(
                                     token == null ? null : token.getSubject(), exchange.address());
-                    if (limits.acquireLocally(false, client) instanceof Permit.Later(var delay)) {
+                    if (limits.acquireLocally(client) instanceof Permit.Later(var delay)) {
                         return exchange.tooManyRequests(delay);
                     }
                     return switch (identity) {

@@ -89,6 +89,10 @@ public final class DirectExchange {
         return origin;
     }
 
+    String url() {
+        return origin + request.uri();
+    }
+
     public boolean isHttps() {
         return origin.startsWith("https:");
     }

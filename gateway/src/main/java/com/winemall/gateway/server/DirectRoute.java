@@ -25,6 +25,11 @@ public interface DirectRoute {
         return true;
     }
 
+    /// Whether a request may ask for a WebSocket here.
+    default boolean hasWebSocket() {
+        return false;
+    }
+
     /// Responds without blocking the calling thread.
     Mono<Void> answer(DirectExchange exchange);
 }

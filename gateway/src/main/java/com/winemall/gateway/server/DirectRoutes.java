@@ -122,6 +122,10 @@ class DirectRoutes implements NettyRouteProvider {
                     GatewayProblem.FORBIDDEN,
                     origins.explainRefusal(headers.getOrigin(), exchange.origin()));
         }
+        var fault = RequestAdmission.faultOf(exchange.url(), headers, route.hasWebSocket());
+        if (fault != null) {
+            return exchange.refuse(GatewayProblem.INVALID_REQUEST, fault);
+        }
         return open.during(new Client(null, exchange.address()), () -> route.answer(exchange));
     }
 

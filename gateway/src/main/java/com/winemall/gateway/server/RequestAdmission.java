@@ -6,11 +6,11 @@ import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.Budget;
 import com.winemall.gateway.ratelimit.Budgets;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -40,8 +40,7 @@ class RequestAdmission implements GlobalFilter, Ordered {
         this.problems = problems;
     }
 
-    /// This filter runs after the WebSockets of pages have been accepted, and before a body is
-    /// read.
+    /// This filter runs before a body is read.
     @Override
     public int getOrder() {
         return -60;
@@ -50,27 +49,31 @@ class RequestAdmission implements GlobalFilter, Ordered {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         var request = exchange.getRequest();
-        if ("websocket".equalsIgnoreCase(request.getHeaders().getUpgrade())) {
-            return problems.write(
-                    exchange, GatewayProblem.INVALID_REQUEST, "This path has no WebSocket");
-        }
-        if (isTooLong(request)) {
-            return problems.write(
-                    exchange,
-                    GatewayProblem.INVALID_REQUEST,
-                    "Send at most %d headers, with at most %d characters together with the URL"
-                            .formatted(HEADERS_MAX, HEAD_CHARACTERS_MAX));
+        var fault = faultOf(request.getURI().toString(), request.getHeaders(), false);
+        if (fault != null) {
+            return problems.write(exchange, GatewayProblem.INVALID_REQUEST, fault);
         }
         var client = AccessToken.clientOf(exchange);
         exchange.getAttributes().put(Client.ATTRIBUTE, client);
         return requests.during(client, () -> chain.filter(exchange));
     }
 
+    /// Returns why a request is invalid, or null. [DirectRoutes] applies this rule, too.
+    static @Nullable String faultOf(String url, HttpHeaders headers, boolean hasWebSocket) {
+        if (!hasWebSocket && "websocket".equalsIgnoreCase(headers.getUpgrade())) {
+            return "This path has no WebSocket";
+        }
+        return isTooLong(url, headers)
+                ? "Send at most %d headers, with at most %d characters together with the URL"
+                        .formatted(HEADERS_MAX, HEAD_CHARACTERS_MAX)
+                : null;
+    }
+
     /// Cookies are not counted, because only the calls of a session pass them on.
-    private static boolean isTooLong(ServerHttpRequest request) {
+    private static boolean isTooLong(String url, HttpHeaders request) {
         int headers = 0;
-        int characters = request.getURI().toString().length();
-        for (var header : request.getHeaders().headerSet()) {
+        int characters = url.length();
+        for (var header : request.headerSet()) {
             if (!header.getKey().equalsIgnoreCase(HttpHeaders.COOKIE)) {
                 for (var value : header.getValue()) {
                     headers++;

@@ -58,8 +58,8 @@ public class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomize
         return propagator.extract(headers, TracedRequests::header).kind(Span.Kind.SERVER).start();
     }
 
-    /// Returns the id for a request that gets no span, because it has no call of its own to a
-    /// service. It is the id of the client's trace, if the client has sent one.
+    /// Returns the id for a request that gets no span, because it shares its calls to services with
+    /// other requests. It is the id of the client's trace, if the client has sent one.
     public String traceIdOf(HttpHeaders headers) {
         if (!headers.containsHeader("traceparent")) {
             return IdGenerator.random().generateTraceId();

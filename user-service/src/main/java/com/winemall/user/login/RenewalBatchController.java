@@ -72,7 +72,7 @@ class RenewalBatchController {
         return new RenewalReply(problem.status(), setCookies, json.writeValueAsString(document));
     }
 
-    /// @param token from the browser's cookie; empty if it has none
+    /// @param token from the browser's cookie
     /// @param waitedMillis since the request arrived at the gateway
     record BatchedRenewal(Secret token, boolean https, long waitedMillis) {
 
