@@ -122,6 +122,8 @@ create index mail_resend_mail on mail_resend (mail_id);
 -- settles a cause and the one that asks for its reminder arrive over two topics, in any order.
 create table settled_cause (
     cause      text        not null,
+    -- True while the order is still to be paid, and its request to pay is needed.
+    payable    boolean     not null,
     settled_at timestamptz not null,
     constraint settled_cause_pk primary key (cause)
 );

@@ -73,7 +73,8 @@ public class Mails {
                                case when (wanted.expires_at is not null or wanted.kind in (%s))
                                          and exists (select 1
                                                      from settled_cause s
-                                                     where s.cause = wanted.cause)
+                                                     where s.cause = wanted.cause
+                                                       and (wanted.expires_at is not null or not s.payable))
                                     then 'WITHDRAWN'
                                     when wanted.address is not null then 'PENDING'
                                     when c.id is null then 'WAITING_FOR_ADDRESS'
@@ -144,25 +145,36 @@ public class Mails {
     ///
     /// @return how many were withdrawn
     public int settle(Set<String> causes) {
+        return settle(causes, false);
+    }
+
+    /// Like [#settle], for orders that may still be paid. Their requests to pay stay.
+    public void settleReminders(Set<String> causes) {
+        settle(causes, true);
+    }
+
+    private int settle(Set<String> causes, boolean payable) {
         if (causes.isEmpty()) {
             return 0;
         }
         return jdbc.sql(
                         """
                         with settled as (
-                            insert into settled_cause (cause, settled_at)
-                            select cause, clock_timestamp()
+                            insert into settled_cause (cause, payable, settled_at)
+                            select cause, :payable, clock_timestamp()
                             from unnest(:causes::text[]) as settled (cause)
                             order by cause
-                            on conflict (cause) do nothing)
+                            on conflict (cause) do update set payable = false
+                            where settled_cause.payable and not excluded.payable)
                         update mail
                         set status = 'WITHDRAWN', claim = null
                         where cause = any(:causes::text[])
-                          and (expires_at is not null or kind in (%s) and sent_count = 0)
+                          and (expires_at is not null or not :payable and kind in (%s) and sent_count = 0)
                           and handed_at is null
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
                         """
                                 .formatted(REQUESTS_TO_PAY))
+                .param("payable", payable)
                 .param("causes", texts(causes, cause -> cause))
                 .update();
     }

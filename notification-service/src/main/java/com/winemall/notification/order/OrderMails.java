@@ -195,8 +195,6 @@ final class OrderMails {
                     OrderEvent.OrderPaid _,
                     OrderEvent.PaymentTimedOut _,
                     OrderEvent.OrderCancelRequested _,
-                    // After a reduction, the reminder would state the old amount.
-                    OrderEvent.OrderReduced _,
                     OrderEvent.AddressChanged _,
                     OrderEvent.OrderShipped _,
                     OrderEvent.ShipmentWithdrawn _,
@@ -212,6 +210,7 @@ final class OrderMails {
             case OrderEvent.OrderPlaced _,
                     OrderEvent.PaymentExtended _,
                     OrderEvent.PaymentPageOpened _,
+                    OrderEvent.OrderReduced _,
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,

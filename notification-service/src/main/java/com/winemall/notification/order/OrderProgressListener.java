@@ -53,10 +53,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     @Override
     protected void handle(List<OrderEvent> events) {
-        mails.settle(
-                events.stream()
-                        .flatMap(OrderProgressListener::settled)
-                        .collect(Collectors.toSet()));
+        settle(events);
         var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
         notReady.forEach(it -> mails.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
         mails.write(
@@ -78,10 +75,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// events do to reminders.
     void writeMissing(List<RestatedEvent> restated) {
         var events = restated.stream().map(RestatedEvent::event).toList();
-        mails.settle(
-                events.stream()
-                        .flatMap(OrderProgressListener::settled)
-                        .collect(Collectors.toSet()));
+        settle(events);
         mails.write(
                 restated.stream()
                         .flatMap(it -> toCustomer(it.event(), OrderMails.causeOf(it)))
@@ -98,6 +92,18 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                         .anyMatch(it ->
                                 it.orderId().equals(event.orderId())
                                         && it.version() > event.version());
+    }
+
+    private void settle(List<OrderEvent> events) {
+        mails.settle(
+                events.stream()
+                        .flatMap(OrderProgressListener::settled)
+                        .collect(Collectors.toSet()));
+        // After a reduction, the reminder would state the old amount.
+        mails.settleReminders(
+                only(OrderEvent.OrderReduced.class, events).stream()
+                        .map(it -> it.orderId().toString())
+                        .collect(Collectors.toSet()));
     }
 
     private static Stream<String> settled(OrderEvent event) {

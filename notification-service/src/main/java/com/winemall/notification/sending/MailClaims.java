@@ -130,7 +130,8 @@ class MailClaims {
                                                  or m.kind in (%4$s) and m.sent_count = 0)
                                                 and exists (select 1
                                                             from settled_cause s
-                                                            where s.cause = m.cause)
+                                                            where s.cause = m.cause
+                                                              and (m.expires_at is not null or not s.payable))
                                         then 'WITHDRAWN'
                                         when m.cause like '%%/queue/%%'
                                              and exists (select 1

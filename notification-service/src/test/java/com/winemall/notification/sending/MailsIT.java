@@ -331,6 +331,22 @@ class MailsIT {
     }
 
     @Test
+    void a_reduced_order_loses_its_reminder_and_keeps_its_request_to_pay() {
+        var customer = database.customer("ko");
+        var reminder = SomeMails.reminderOf("early", customer, in(-1), in(120));
+        database.write(List.of(reminder, about("early", 1, new Customer(customer))));
+
+        mails.settleReminders(Set.of("early", "late", "paid"));
+        settle("paid");
+        var needless = about("paid", 1, new Customer(customer));
+        database.write(List.of(about("late", 1, new Customer(customer)), needless));
+
+        assertThat(database.summary(reminder).status()).isEqualTo(MailStatus.WITHDRAWN);
+        assertThat(database.summary(needless).status()).isEqualTo(MailStatus.WITHDRAWN);
+        assertThat(claim()).hasSize(2);
+    }
+
+    @Test
     void a_scheduled_mail_written_while_its_cause_is_settled_is_not_sent()
             throws InterruptedException, ExecutionException {
         var customer = database.customer("ko");

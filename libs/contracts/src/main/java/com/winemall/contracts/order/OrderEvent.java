@@ -71,8 +71,8 @@ public sealed interface OrderEvent extends Message {
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
 
-    /// The customer has gone to the payment provider's page. The order keeps its status and its
-    /// version, and the saga does not read this event.
+    /// The customer has gone to the payment provider's page. The order keeps its status, and the
+    /// saga does not read this event.
     ///
     /// @param paymentDueAt end of the payment window
     @WireName("PaymentPageOpened")
