@@ -9,6 +9,7 @@ export type Change = {
   id: string;
   status: string;
   position?: number;
+  at: string;
   order?: Order;
 };
 

@@ -31,7 +31,11 @@ export function useOrder(id: string, isOfRelease: boolean, answer?: Order) {
   useEffect(() => take(pushedOrders.get(id)), [id]);
   useChanges((change) => {
     const isOther = change && change.id !== id;
-    const isKnown = change?.type === "order" && change.status === status;
+    // A hold changes an order without changing its status.
+    const isKnown =
+      change?.type === "order" &&
+      change.status === order?.status &&
+      Date.parse(change.at) <= Date.parse(order.updatedAt);
     if (isOther) return;
     if (change?.order) take(change.order);
     else if (!isKnown) void reload();
