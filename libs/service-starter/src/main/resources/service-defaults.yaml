@@ -138,6 +138,8 @@ management:
   metrics.tags.service: ${spring.application.name}
   # Keeps a sorted list of running requests, which costs too much for each request.
   metrics.observations.ignored-meters: [long-task-timer]
+  # Otherwise each run of a timer creates a span that is never sampled.
+  observations.enable.tasks.scheduled: false
 
 springdoc:
   api-docs.path: /v3/api-docs

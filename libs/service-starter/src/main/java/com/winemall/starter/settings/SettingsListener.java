@@ -3,6 +3,7 @@ package com.winemall.starter.settings;
 import com.winemall.contracts.Topics;
 import com.winemall.starter.messaging.MalformedMessage;
 import com.winemall.starter.messaging.MessageCodec;
+import com.winemall.starter.messaging.PollMode;
 import com.winemall.starter.messaging.RecordListener;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -39,6 +40,12 @@ class SettingsListener implements RecordListener {
     @Override
     public List<String> topics() {
         return isOwner ? List.of() : List.of(Topics.ORDER_SETTINGS.name());
+    }
+
+    /// Settings rarely change, and this mode wakes an idle consumer far less often.
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BATCHED;
     }
 
     @Override
