@@ -10,12 +10,16 @@
 
   <artifactId>tokens</artifactId>
   <name>tokens</name>
-  <description>Verifies access tokens with the public keys of user-service</description>
+  <description>Signs access tokens, and verifies them with the public keys of user-service</description>
 
   <dependencies>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.conscrypt</groupId>
+      <artifactId>conscrypt-openjdk-uber</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -4,26 +4,25 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.MACSigner;
-import com.nimbusds.jose.crypto.RSASSASigner;
-import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
+import com.winemall.tokens.Es256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Set;
 
 /// Valid and invalid access tokens, and the document with the public keys.
 public final class Tokens {
 
     private static final Duration LIFETIME = Duration.ofHours(1);
-    private static final RSAKey OURS = newKey("ours");
-    private static final RSAKey NEXT = newKey("next");
+    private static final ECKey OURS = newKey("ours");
+    private static final ECKey NEXT = newKey("next");
 
     private Tokens() {}
 
@@ -98,7 +97,7 @@ public final class Tokens {
                     new SignedJWT(
                             new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("ours").build(),
                             claims("winemall", "customer", inAnHour()));
-            token.sign(new MACSigner(OURS.toRSAPublicKey().getEncoded()));
+            token.sign(new MACSigner(OURS.toECPublicKey().getEncoded()));
             return token.serialize();
         } catch (JOSEException e) {
             throw new IllegalStateException("no token", e);
@@ -119,22 +118,17 @@ public final class Tokens {
                 .build();
     }
 
-    private static String signed(RSAKey key, JWTClaimsSet claims) {
+    private static String signed(ECKey key, JWTClaimsSet claims) {
         try {
-            var header = new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build();
-            var token = new SignedJWT(header, claims);
-            token.sign(new RSASSASigner(key.toPrivateKey(), Set.of(AllowWeakRSAKey.getInstance())));
-            return token.serialize();
+            return new Es256.Signer(key.getKeyID(), key.toPrivateKey()).sign(claims);
         } catch (JOSEException e) {
             throw new IllegalStateException("no token", e);
         }
     }
 
-    /// Short, because tests sign thousands of tokens in a JVM that does not optimise: 3 ms each
-    /// instead of 17.
-    private static RSAKey newKey(String id) {
+    private static ECKey newKey(String id) {
         try {
-            return new RSAKeyGenerator(1024, true).keyID(id).generate();
+            return new ECKeyGenerator(Curve.P_256).keyID(id).generate();
         } catch (JOSEException e) {
             throw new IllegalStateException("no key", e);
         }

@@ -5,32 +5,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.MACSigner;
-import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
+import com.winemall.contracts.CustomerId;
 import com.winemall.embedded.FreePorts;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.conscrypt.Conscrypt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.oauth2.jwt.BadJwtException;
@@ -38,10 +49,10 @@ import org.springframework.security.oauth2.jwt.JwtException;
 
 class TokenDecoderTest {
 
-    private static final RSAKey KEY = newKey("one");
-    private static final RSAKey NEXT_KEY = newKey("two");
-    private static final RSAKey FOREIGN_KEY_OF_THE_SAME_NAME = newKey("one");
-    private static final RSAKey UNKNOWN_KEY = newKey("unknown");
+    private static final ECKey KEY = newKey("one");
+    private static final ECKey NEXT_KEY = newKey("two");
+    private static final ECKey FOREIGN_KEY_OF_THE_SAME_NAME = newKey("one");
+    private static final ECKey UNKNOWN_KEY = newKey("unknown");
     private static final Duration LIFETIME = Duration.ofMinutes(15);
 
     private final TestClock clock = new TestClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
@@ -72,7 +83,7 @@ class TokenDecoderTest {
 
     @Test
     void other_tokens_are_invalid() throws JOSEException {
-        var publicKey = KEY.toRSAPublicKey().getEncoded();
+        var publicKey = KEY.toECPublicKey().getEncoded();
         var good = token("anna");
 
         refuses(signed(FOREIGN_KEY_OF_THE_SAME_NAME, claims("anna").build()));
@@ -81,12 +92,60 @@ class TokenDecoderTest {
         refuses(signed(KEY, claims("anna").expirationTime(null).build()));
         refuses(new PlainJWT(claims("anna").build()).serialize());
         refuses(signed(JWSAlgorithm.HS256, new MACSigner(publicKey)));
-        refuses(signed(JWSAlgorithm.RS512, new RSASSASigner(KEY)));
+        refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES512)));
+        refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JOSE)));
+        refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).criticalParams(Set.of("new"))));
+        refuses(
+                signed(
+                        KEY,
+                        claims("anna")
+                                .notBeforeTime(Date.from(clock.instant().plusSeconds(60)))
+                                .build()));
         refuses(withPayload(good, "{\"iss\":\"winemall\",\"sub\":\"anna\",\"exp\":9999999999}"));
         refuses(good.substring(0, good.lastIndexOf('.') + 1));
         refuses("garbage");
         refuses("a.b.c");
         refuses("");
+    }
+
+    @Test
+    void the_jdk_verifies_native_signatures()
+            throws GeneralSecurityException, JOSEException, ParseException {
+        assertThat(Conscrypt.isConscrypt(Es256.newSignature().getProvider()))
+                .isEqualTo(Conscrypt.isAvailable());
+        for (int i = 0; i < 20; i++) {
+            var token = token("안나");
+
+            assertThat(SignedJWT.parse(token).verify(new ECDSAVerifier(KEY))).isTrue();
+            assertThat(decoder.decode(token).getSubject()).isEqualTo("안나");
+        }
+    }
+
+    @Test
+    void only_the_lower_of_the_two_forms_of_a_signature_is_valid()
+            throws JOSEException, ParseException {
+        var half = Curve.P_256.toECParameterSpec().getOrder().shiftRight(1);
+        // The JDK signs in either form with the same probability.
+        for (int i = 0; i < 30; i++) {
+            var token = signed(JWSAlgorithm.ES256, new ECDSASigner(KEY));
+            var s = new BigInteger(1, SignedJWT.parse(token).getSignature().decode(), 32, 32);
+            if (s.compareTo(half) > 0) {
+                refuses(token);
+            } else {
+                assertThat(decoder.decode(token).getSubject()).isEqualTo("anna");
+            }
+        }
+    }
+
+    @Test
+    void the_tokens_of_the_services_tests_are_valid() {
+        var ofTests = new TokenDecoder(List.of(TestTokens.keysUri()), clock);
+        for (int i = 0; i < 20; i++) {
+            var token = TestTokens.confirmedAt(new CustomerId(UUID.randomUUID()), clock.instant());
+
+            assertThat(ofTests.decode(token).getClaimAsInstant("confirmed_at"))
+                    .isEqualTo(clock.instant());
+        }
     }
 
     @Test
@@ -188,15 +247,17 @@ class TokenDecoderTest {
                 .expirationTime(Date.from(clock.instant().plus(LIFETIME)));
     }
 
-    private static String signed(RSAKey key, JWTClaimsSet claims) {
+    private static String signed(ECKey key, JWTClaimsSet claims) {
         try {
-            return signed(
-                    new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(),
-                    claims,
-                    new RSASSASigner(key));
+            return new Es256.Signer(key.getKeyID(), key.toPrivateKey()).sign(claims);
         } catch (JOSEException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private String signed(JWSHeader.Builder header) throws JOSEException {
+        return new Es256.Signer(header.keyID(KEY.getKeyID()).build(), KEY.toPrivateKey())
+                .sign(claims("anna").build());
     }
 
     private String signed(JWSAlgorithm algorithm, JWSSigner signer) throws JOSEException {
@@ -228,9 +289,9 @@ class TokenDecoderTest {
         return URI.create("http://127.0.0.1:" + FreePorts.one() + "/keys");
     }
 
-    private static RSAKey newKey(String id) {
+    private static ECKey newKey(String id) {
         try {
-            return new RSAKeyGenerator(2048).keyID(id).generate();
+            return new ECKeyGenerator(Curve.P_256).keyID(id).generate();
         } catch (JOSEException e) {
             throw new IllegalStateException(e);
         }
@@ -244,7 +305,7 @@ class TokenDecoderTest {
         private final URI uri;
         private volatile String document = "";
 
-        private KeyServer(RSAKey key) {
+        private KeyServer(ECKey key) {
             publish(key);
             try {
                 server =
@@ -267,7 +328,7 @@ class TokenDecoderTest {
             uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
         }
 
-        private void publish(RSAKey... keys) {
+        private void publish(ECKey... keys) {
             document = new JWKSet(List.<JWK>of(keys)).toPublicJWKSet().toString();
         }
 

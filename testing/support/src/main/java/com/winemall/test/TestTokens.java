@@ -3,21 +3,23 @@ package com.winemall.test;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.RSASSASigner;
-import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
+import java.math.BigInteger;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,7 @@ public final class TestTokens {
     /// The tests that share a service advance its clock by more than an hour in all.
     public static final Duration LIFETIME = Duration.ofDays(1);
 
-    private static final RSAKey KEY = newKey("test");
+    private static final ECKey KEY = newKey("test");
     private static final ScriptedServer SERVER = serveKeys();
 
     private TestTokens() {}
@@ -137,24 +139,32 @@ public final class TestTokens {
                 .build();
     }
 
-    private static String signed(RSAKey key, JWTClaimsSet claims) {
+    private static String signed(ECKey key, JWTClaimsSet claims) {
         try {
             var token =
                     new SignedJWT(
-                            new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(),
+                            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
                             claims);
-            token.sign(new RSASSASigner(key.toPrivateKey(), Set.of(AllowWeakRSAKey.getInstance())));
-            return token.serialize();
+            token.sign(new ECDSASigner(key));
+            var text = token.serialize();
+            return text.substring(0, text.lastIndexOf('.') + 1)
+                    + withLowerS(token.getSignature().decode());
         } catch (JOSEException e) {
             throw new IllegalStateException("token not signed", e);
         }
     }
 
-    /// Short, because tests sign thousands of tokens in a JVM that does not optimise: 3 ms each
-    /// instead of 17.
-    private static RSAKey newKey(String id) {
+    /// The services accept only this one of a signature's two forms.
+    private static Base64URL withLowerS(byte[] signature) {
+        var s = new BigInteger(1, signature, 32, 32);
+        var other = Curve.P_256.toECParameterSpec().getOrder().subtract(s);
+        var lower = ECKey.encodeCoordinate(256, s.min(other)).decode();
+        return Base64URL.encode(ByteBuffer.allocate(64).put(signature, 0, 32).put(lower).array());
+    }
+
+    private static ECKey newKey(String id) {
         try {
-            return new RSAKeyGenerator(1024, true).keyID(id).generate();
+            return new ECKeyGenerator(Curve.P_256).keyID(id).generate();
         } catch (JOSEException e) {
             throw new IllegalStateException("key not generated", e);
         }

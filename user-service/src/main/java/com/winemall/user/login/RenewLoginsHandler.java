@@ -82,7 +82,8 @@ class RenewLoginsHandler {
                         .toList();
         var ids = renewed.stream().map(it -> it.customerId().value()).toList();
         var byId =
-                members.findAllById(ids).stream().collect(Collectors.toMap(Member::id, it -> it));
+                members.findAllWithIds(ids).stream()
+                        .collect(Collectors.toMap(Member::id, it -> it));
         // A new password may have been stored before the members were read. An access token with
         // the member's new version would then escape the revocation.
         var ended =

@@ -4,24 +4,22 @@ import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
-import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.Signers;
+import com.winemall.tokens.Es256;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.interfaces.RSAPublicKey;
+import java.security.interfaces.ECPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.sql.ResultSet;
@@ -45,8 +43,10 @@ import org.springframework.stereotype.Component;
 class SigningKeyStore implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(SigningKeyStore.class);
-    private static final String ALGORITHM = "RSA";
-    private static final int BITS = 2048;
+    private static final String ALGORITHM = "EC";
+
+    /// A key's id is the beginning of its thumbprint. It is short because every token has it.
+    private static final int KID_LENGTH = 12;
 
     /// This phase starts before that of the web server.
     private static final int PHASE = 0;
@@ -86,14 +86,7 @@ class SigningKeyStore implements SmartLifecycle {
 
     /// Signs a token with the newest key.
     Secret sign(JWTClaimsSet claims) {
-        var keys = held();
-        var token = new SignedJWT(keys.header(), claims);
-        try {
-            token.sign(keys.signer());
-        } catch (JOSEException e) {
-            throw new IllegalStateException("cannot sign with key " + keys.newest().kid(), e);
-        }
-        return new Secret(token.serialize());
+        return new Secret(held().signer().sign(claims));
     }
 
     /// The public keys of all pairs that are not retired.
@@ -116,8 +109,7 @@ class SigningKeyStore implements SmartLifecycle {
         var newest = keys.getFirst();
         return new Snapshot(
                 newest,
-                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(newest.kid()).build(),
-                Signers.rsa(newest.privateKey()),
+                new Es256.Signer(newest.kid(), newest.privateKey()),
                 new JWKSet(keys.stream().<JWK>map(SigningKey::published).toList()));
     }
 
@@ -175,8 +167,11 @@ class SigningKeyStore implements SmartLifecycle {
 
     private static SigningKey freshPair() {
         try {
-            var pair = new RSAKeyGenerator(BITS).keyIDFromThumbprint(true).generate();
-            return new SigningKey(pair.getKeyID(), pair.toRSAPublicKey(), pair.toPrivateKey());
+            var pair = new ECKeyGenerator(Curve.P_256).keyIDFromThumbprint(true).generate();
+            return new SigningKey(
+                    pair.getKeyID().substring(0, KID_LENGTH),
+                    pair.toECPublicKey(),
+                    pair.toPrivateKey());
         } catch (JOSEException e) {
             throw new IllegalStateException("cannot generate a signing key", e);
         }
@@ -192,24 +187,23 @@ class SigningKeyStore implements SmartLifecycle {
                     factory.generatePrivate(
                             new PKCS8EncodedKeySpec(
                                     cipher.decrypt(kid, row.getBytes("private_key"))));
-            return new SigningKey(kid, (RSAPublicKey) publicKey, privateKey);
+            return new SigningKey(kid, (ECPublicKey) publicKey, privateKey);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot read signing key " + kid, e);
         }
     }
 
-    private record Snapshot(
-            SigningKey newest, JWSHeader header, JWSSigner signer, JWKSet published) {}
+    private record Snapshot(SigningKey newest, Es256.Signer signer, JWKSet published) {}
 
     /// @param kid names the key in the header of each token that it signed
-    record SigningKey(String kid, RSAPublicKey publicKey, PrivateKey privateKey) {
+    record SigningKey(String kid, ECPublicKey publicKey, PrivateKey privateKey) {
 
         /// The public key as a JWK.
-        RSAKey published() {
-            return new RSAKey.Builder(publicKey)
+        ECKey published() {
+            return new ECKey.Builder(Curve.P_256, publicKey)
                     .keyID(kid)
                     .keyUse(KeyUse.SIGNATURE)
-                    .algorithm(JWSAlgorithm.RS256)
+                    .algorithm(JWSAlgorithm.ES256)
                     .build();
         }
     }

@@ -6,16 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.MACSigner;
-import com.nimbusds.jose.crypto.RSASSASigner;
-import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+import com.winemall.tokens.Es256;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.token.SigningKeyStore.SigningKey;
@@ -49,10 +48,10 @@ class AccessTokenIT {
 
         var token = SignedJWT.parse(member.accessToken());
 
-        assertThat(token.getHeader().getAlgorithm()).isEqualTo(JWSAlgorithm.RS256);
-        var key = publishedKeys().getKeyByKeyId(token.getHeader().getKeyID()).toRSAKey();
-        assertThat(key.size()).isEqualTo(2048);
-        assertThat(token.verify(new RSASSAVerifier(key))).isTrue();
+        assertThat(token.getHeader().getAlgorithm()).isEqualTo(JWSAlgorithm.ES256);
+        var key = publishedKeys().getKeyByKeyId(token.getHeader().getKeyID()).toECKey();
+        assertThat(key.size()).isEqualTo(256);
+        assertThat(token.verify(new ECDSAVerifier(key))).isTrue();
         assertThat(token.getJWTClaimsSet().getClaims().keySet())
                 .containsExactlyInAnyOrder(
                         "iss",
@@ -91,11 +90,11 @@ class AccessTokenIT {
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
         assertThat(answer.header("Cache-Control")).isEqualTo("max-age=300, public");
         assertThat(publishedKeys().getKeys()).isNotEmpty().noneMatch(key -> key.isPrivate());
-        assertThat(answer.json().at("/keys/0/kty").asString()).isEqualTo("RSA");
+        assertThat(answer.json().at("/keys/0/kty").asString()).isEqualTo("EC");
         assertThat(answer.json().at("/keys/0/use").asString()).isEqualTo("sig");
-        assertThat(answer.json().at("/keys/0/alg").asString()).isEqualTo("RS256");
+        assertThat(answer.json().at("/keys/0/alg").asString()).isEqualTo("ES256");
         assertThat(answer.json().at("/keys/0").propertyNames())
-                .containsExactlyInAnyOrder("kty", "e", "use", "kid", "alg", "n");
+                .containsExactlyInAnyOrder("kty", "crv", "use", "kid", "alg", "x", "y");
     }
 
     @Test
@@ -121,10 +120,10 @@ class AccessTokenIT {
                         new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(ours.kid()).build(),
                         claims("winemall", member, now));
         symmetric.sign(new MACSigner(ours.publicKey().getEncoded()));
-        var otherIssuer = signed(JWSAlgorithm.RS256, ours, claims("another-issuer", member, now));
-        var otherAlgorithm = signed(JWSAlgorithm.RS512, ours, claims("winemall", member, now));
-        var control = signed(JWSAlgorithm.RS256, ours, claims("winemall", member, now));
-        var whole = control.serialize();
+        var otherIssuer = signed(JWSAlgorithm.ES256, ours, claims("another-issuer", member, now));
+        var otherAlgorithm = signed(JWSAlgorithm.ES512, ours, claims("winemall", member, now));
+        var whole = signed(JWSAlgorithm.ES256, ours, claims("winemall", member, now));
+
         var tampered = new StringBuilder(whole);
         int middle = whole.indexOf('.') + 20;
         tampered.setCharAt(middle, whole.charAt(middle) == 'A' ? 'B' : 'A');
@@ -136,8 +135,8 @@ class AccessTokenIT {
                                 TestTokens.expired(member),
                                 TestTokens.admin(member),
                                 symmetric.serialize(),
-                                otherIssuer.serialize(),
-                                otherAlgorithm.serialize(),
+                                otherIssuer,
+                                otherAlgorithm,
                                 tampered.toString(),
                                 whole.substring(0, whole.lastIndexOf('.') + 1)))
                 .allSatisfy(token -> {
@@ -190,14 +189,9 @@ class AccessTokenIT {
         return JWKSet.parse(api.get("/.well-known/jwks.json").body());
     }
 
-    private static SignedJWT signed(JWSAlgorithm algorithm, SigningKey key, JWTClaimsSet claims)
-            throws JOSEException {
-        var token =
-                new SignedJWT(new JWSHeader.Builder(algorithm).keyID(key.kid()).build(), claims);
-        token.sign(
-                new RSASSASigner(
-                        new RSAKey.Builder(key.publicKey()).privateKey(key.privateKey()).build()));
-        return token;
+    private static String signed(JWSAlgorithm algorithm, SigningKey key, JWTClaimsSet claims) {
+        var header = new JWSHeader.Builder(algorithm).keyID(key.kid()).build();
+        return new Es256.Signer(header, key.privateKey()).sign(claims);
     }
 
     private static JWTClaimsSet claims(String issuer, CustomerId subject, Instant now) {

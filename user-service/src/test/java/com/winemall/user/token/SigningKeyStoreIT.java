@@ -64,7 +64,7 @@ class SigningKeyStoreIT {
     void the_private_key_is_stored_encrypted() throws Exception {
         var key = start().read().getFirst();
         var stored = jdbc.sql("select private_key from signing_key").query(byte[].class).single();
-        var factory = KeyFactory.getInstance("RSA");
+        var factory = KeyFactory.getInstance("EC");
 
         assertThat(stored).isNotEqualTo(key.privateKey().getEncoded());
         assertThatThrownBy(() -> factory.generatePrivate(new PKCS8EncodedKeySpec(stored)))

@@ -4,19 +4,17 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.JWSSigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.SecretSetting;
-import com.winemall.starter.secret.Signers;
+import com.winemall.tokens.Es256;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Map;
@@ -41,7 +39,8 @@ public class AdmissionReceipts {
 
     private final Lotteries lotteries;
     private final ECKey key;
-    private final JWSSigner signer;
+    private final Es256.Signer places;
+    private final Es256.Signer lots;
 
     /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
     ///   the local mall and this is another installation
@@ -59,7 +58,8 @@ public class AdmissionReceipts {
             if (!key.isPrivate()) {
                 throw notPrivate();
             }
-            this.signer = Signers.p256(key.toPrivateKey());
+            this.places = signer(OF_PLACE, key);
+            this.lots = signer(OF_LOT, key);
         } catch (ParseException | JOSEException | IllegalArgumentException _) {
             throw notPrivate();
         }
@@ -81,7 +81,7 @@ public class AdmissionReceipts {
                         .claim("admittedAt", Objects.toString(admission.admittedAt()))
                         .claim("lotteryHash", lotteries.hashOf(admission.poolId()))
                         .build();
-        return signed(OF_PLACE, claims);
+        return places.sign(claims);
     }
 
     /// The receipt does not reveal whether the lot is a good one.
@@ -94,19 +94,13 @@ public class AdmissionReceipts {
                         .claim("drawAt", lot.drawAt().toString())
                         .claim("lotteryHash", lotteries.hashOf(lot.poolId()))
                         .build();
-        return signed(OF_LOT, claims);
+        return lots.sign(claims);
     }
 
-    private String signed(JOSEObjectType type, JWTClaimsSet claims) {
+    private static Es256.Signer signer(JOSEObjectType type, ECKey key) throws JOSEException {
         var header =
                 new JWSHeader.Builder(JWSAlgorithm.ES256).type(type).keyID(key.getKeyID()).build();
-        var receipt = new SignedJWT(header, claims);
-        try {
-            receipt.sign(signer);
-        } catch (JOSEException e) {
-            throw new IllegalStateException(e);
-        }
-        return receipt.serialize();
+        return new Es256.Signer(header, key.toPrivateKey());
     }
 
     /// The keys that verify receipts, as a JWK set.
