@@ -22,6 +22,8 @@ channels:
         $ref: "#/components/messages/OrderPlaced"
       PaymentExtended:
         $ref: "#/components/messages/PaymentExtended"
+      PaymentPageOpened:
+        $ref: "#/components/messages/PaymentPageOpened"
       PaymentAuthorized:
         $ref: "#/components/messages/PaymentAuthorized"
       OrderPaid:
@@ -307,6 +309,8 @@ channels:
         $ref: "#/components/messages/AccountClaimRequested"
       StaffInvited:
         $ref: "#/components/messages/StaffInvited"
+      PasskeyAdded:
+        $ref: "#/components/messages/PasskeyAdded"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -848,6 +852,50 @@ components:
             version: 3
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
             heldUntil: "2026-01-02T03:30:00Z"
+    PaymentPageOpened:
+      name: PaymentPageOpened
+      description: "The customer has gone to the payment provider's page. The order keeps its status, and the saga does not read this event."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: PaymentPageOpened
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - openedAt
+          - paymentDueAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          openedAt:
+            type: string
+            format: date-time
+          paymentDueAt:
+            type: string
+            format: date-time
+            description: end of the payment window
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 3
+            openedAt: "2026-01-02T03:04:05.006007Z"
+            paymentDueAt: "2026-01-02T03:30:00Z"
     PaymentAuthorized:
       name: PaymentAuthorized
       description: The payment provider authorised the payment. It is captured after the stock is committed.
@@ -2878,6 +2926,10 @@ components:
             type: integer
             format: int64
             description: "the subtotal that the redeemed coupon demands, in minor units; absent if there is none"
+          saleId:
+            allOf:
+              - $ref: "#/components/schemas/SaleId"
+            description: the release or allocation that the order comes from; absent for the shelf
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2952,6 +3004,7 @@ components:
             servedFromQueue: false
             paymentDueAt: "2026-01-02T03:30:00Z"
             couponMinimum: 300000
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
     OrderAwaitingStock:
       name: OrderAwaitingStock
       description: The order is queued for stock. Sent again when its position changes.
@@ -5636,6 +5689,44 @@ components:
             email: sommelier@example.com
             locale: en
             token: oneTimeToken
+            at: "2026-01-02T03:04:05.006007Z"
+    PasskeyAdded:
+      name: PasskeyAdded
+      description: "A passkey was added to a member's account. The mail links to the page that resets the password, and needs no token."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: PasskeyAdded
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - customerId
+          - version
+          - at
+        properties:
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          version:
+            type: integer
+            format: int64
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 3
             at: "2026-01-02T03:04:05.006007Z"
     DeadLetter:
       name: DeadLetter

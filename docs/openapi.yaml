@@ -11850,12 +11850,24 @@ components:
       properties:
         attestationObject:
           type: string
+          maxLength: 8192
+          minLength: 1
+          pattern: ^\s*\S
         challenge:
           type: string
+          maxLength: 200
+          minLength: 1
+          pattern: ^\s*\S
         clientDataJSON:
           type: string
+          maxLength: 2048
+          minLength: 1
+          pattern: ^\s*\S
         name:
           type: string
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^\\x00-\\x1f]*)$"
       required:
       - attestationObject
       - challenge
@@ -13064,16 +13076,34 @@ components:
       properties:
         authenticatorData:
           type: string
+          maxLength: 1024
+          minLength: 1
+          pattern: ^\s*\S
         challenge:
           type: string
+          maxLength: 200
+          minLength: 1
+          pattern: ^\s*\S
         clientDataJSON:
           type: string
+          maxLength: 2048
+          minLength: 1
+          pattern: ^\s*\S
         credentialId:
           type: string
+          maxLength: 1364
+          minLength: 1
+          pattern: "^(?:[A-Za-z0-9_-]*)$"
         signature:
           type: string
+          maxLength: 1024
+          minLength: 1
+          pattern: ^\s*\S
         userHandle:
           type: string
+          maxLength: 86
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - authenticatorData
       - challenge
@@ -13119,12 +13149,16 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
     PasskeyRemoval:
       type: object
       properties:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
     Password:
       type: object
       properties:

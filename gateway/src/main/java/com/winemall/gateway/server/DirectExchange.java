@@ -23,7 +23,6 @@ import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 
 /// The request and the response of a [DirectRoute].
-
 public final class DirectExchange {
 
     private final HttpServerRequest request;

@@ -9,7 +9,6 @@ import reactor.netty.http.server.HttpServerRequest;
 ///
 /// [DirectRoutes] applies the rules that hold for all requests. The route itself authenticates the
 /// caller and applies rate limits, if it needs them. The request's body is not read.
-
 public interface DirectRoute {
 
     /// The tag `uri` of its requests in the metrics.

@@ -27,7 +27,6 @@ import reactor.netty.http.server.HttpServerRoutes;
 
 /// Hands requests to each [DirectRoute]. It first applies the rules of the web filters, in their
 /// order. Each rule stays in the class of its filter, so both kinds of request have the same ones.
-
 @Component
 class DirectRoutes implements NettyRouteProvider {
 

@@ -16,7 +16,6 @@ public final class Rush {
     private long beginNanos = System.nanoTime();
     private long endNanos = beginNanos;
 
-
     /// Begins or prolongs a rush if this many people are being served together.
     ///
     /// @param lasting how long the rush goes on if no other crowd follows

@@ -4,7 +4,6 @@ import com.winemall.contracts.CustomerId;
 
 /// The shares of an allocation that one transaction has locked. Each rule sees what the rules
 /// before it have done, and the effects of all are stored together.
-
 public final class LockedShares {
 
     private final Sale sale;
