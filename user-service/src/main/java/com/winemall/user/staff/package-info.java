@@ -1,5 +1,5 @@
 /// The shop's staff: invitations, roles, and who changed them.
-@ApplicationModule(allowedDependencies = {"member", "password", "secret", "session"})
+@ApplicationModule(allowedDependencies = {"member", "passkey", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.staff;
 
