@@ -1,45 +1,38 @@
 package com.winemall.tokens;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.KeySourceException;
-import com.nimbusds.jose.jwk.Curve;
-import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.JWKMatcher;
-import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
+import com.nimbusds.jose.proc.JWSKeySelector;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
-import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jose.util.ResourceRetriever;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
-import java.text.ParseException;
+import java.security.Key;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.security.oauth2.core.DelegatingOAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.JwtIssuerValidator;
 import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
 /// Verifies access tokens. Verified tokens are cached, and user-service's public keys stay in use
 /// while user-service is down.
@@ -59,7 +52,6 @@ public final class TokenDecoder implements JwtDecoder {
     /// that has waited for a release then needs no signature check.
     private static final Duration TOKEN_CACHE_TIME = Duration.ofMinutes(15);
 
-    private static final List<String> TIME_CLAIMS = List.of("iat", "nbf", "exp");
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
     private static final Duration KEY_CACHE_TIME = Duration.ofMinutes(15);
@@ -71,20 +63,13 @@ public final class TokenDecoder implements JwtDecoder {
     /// than any outage, because no token could be verified without keys.
     private static final Duration KEY_OUTAGE_MAX = Duration.ofDays(30);
 
-    /// [#decodeAtOnce] uses a key for this long after the source of the keys has returned it.
+    /// A key is used for this long after the source of the keys has returned it.
     private static final Duration RECENT_KEY_TIME = Duration.ofSeconds(10);
 
-    private static final int VERIFIERS_MAX = 100;
-
-    /// The headers of correctly signed tokens, by their text. All tokens of a key have the same
-    /// one.
-    private final Cache<String, RecentHeader> recentHeaders =
+    private final Cache<String, List<Key>> recentKeys =
             Caffeine.newBuilder().expireAfterWrite(RECENT_KEY_TIME).executor(Runnable::run).build();
-
-    private final Cache<ECKey, Es256.Verifier> verifiers =
-            Caffeine.newBuilder().maximumSize(VERIFIERS_MAX).executor(Runnable::run).build();
-    private final JwtTimestampValidator timestamps = new JwtTimestampValidator(CLOCK_SKEW);
-    private final JWKSource<SecurityContext> keys;
+    private final JwtDecoder verifier;
+    private final JwtDecoder verifierWithRecentKeys;
     private final Clock clock;
     private final Cache<String, Jwt> verified =
             Caffeine.newBuilder()
@@ -101,90 +86,65 @@ public final class TokenDecoder implements JwtDecoder {
     }
 
     public TokenDecoder(JWKSource<SecurityContext> keys, Clock clock) {
-        this.keys = keys;
+        var selector = new JWSVerificationKeySelector<>(JWSAlgorithm.ES256, keys);
+        this.verifier =
+                verifier(
+                        (header, context) -> {
+                            var recent = recentKeysFor(header);
+                            return recent.isEmpty()
+                                    ? remember(header, selector.selectJWSKeys(header, context))
+                                    : recent;
+                        },
+                        clock);
+        this.verifierWithRecentKeys = verifier((header, _) -> recentKeysFor(header), clock);
         this.clock = clock;
-        timestamps.setAllowEmptyExpiryClaim(false);
-        timestamps.setClock(clock);
     }
 
     @Override
     public Jwt decode(String token) {
-        var cached = cached(token);
-        if (cached != null) {
-            return cached;
-        }
-        var parts = Parts.of(token);
-        var recent = recentHeaders.getIfPresent(parts.header());
-        var header = recent == null ? Header.parse(parts.header()) : recent.header();
-        for (var key : keysFor(header)) {
-            var verifier = verifiers.get(key.toECKey(), Es256.Verifier::new);
-            if (parts.isSignedFor(verifier)) {
-                recentHeaders.put(parts.header(), new RecentHeader(header, verifier));
-                return accept(token, header, parts.payload());
-            }
-        }
-        throw new BadJwtException("the token is not signed with a published key");
+        return decodeWith(verifier, token);
     }
 
     /// Verifies a token without fetching keys, so an event loop may call it.
     ///
     /// @return null if the token is invalid or its key is not at hand; [#decode] then tells which
     public @Nullable Jwt decodeAtOnce(String token) {
-        var cached = cached(token);
-        if (cached != null) {
-            return cached;
-        }
         try {
-            var parts = Parts.of(token);
-            var recent = recentHeaders.getIfPresent(parts.header());
-            return recent != null && parts.isSignedFor(recent.verifier())
-                    ? accept(token, recent.header(), parts.payload())
-                    : null;
-        } catch (BadJwtException _) {
+            return decodeWith(verifierWithRecentKeys, token);
+        } catch (JwtException _) {
             return null;
         }
     }
 
-    private List<JWK> keysFor(Header header) {
-        try {
-            return keys.get(header.selector(), null);
-        } catch (KeySourceException e) {
-            throw new JwtException("the public keys are not available", e);
+    private Jwt decodeWith(JwtDecoder decoder, String token) {
+        var cached = cached(token);
+        if (cached != null) {
+            return cached;
         }
-    }
-
-    /// Checks the claims of a token whose signature is valid, and caches it.
-    private Jwt accept(String token, Header header, String payload) {
-        Jwt jwt;
-        try {
-            var claims = JSONObjectUtils.parse(text(payload));
-            for (var name : TIME_CLAIMS) {
-                if (claims.containsKey(name)) {
-                    claims.put(name, Instant.ofEpochSecond(JSONObjectUtils.getLong(claims, name)));
-                }
-            }
-            jwt =
-                    new Jwt(
-                            token,
-                            (Instant) claims.get("iat"),
-                            (Instant) claims.get("exp"),
-                            header.fields(),
-                            claims);
-        } catch (ParseException | IllegalArgumentException | DateTimeException e) {
-            throw new BadJwtException("the token's claims are malformed", e);
+        if (!isWellFormed(token)) {
+            throw new BadJwtException("the token is too long, or is not in base64url");
         }
-        if (!ISSUER.equals(jwt.getClaims().get("iss"))) {
-            throw new BadJwtException("the token is of another issuer");
-        }
-        if (timestamps.validate(jwt).hasErrors()) {
-            throw new BadJwtException("the token is not valid at this time");
-        }
+        var jwt = decoder.decode(token);
         verified.put(token, jwt);
         return jwt;
     }
 
-    private static String text(String base64) {
-        return new String(Base64.getUrlDecoder().decode(base64), UTF_8);
+    private List<Key> remember(JWSHeader header, List<Key> published) {
+        var keys = published.stream().map(Es256::prepared).toList();
+        if (!keys.isEmpty()) {
+            recentKeys.put(nameOfKey(header), keys);
+        }
+        return keys;
+    }
+
+    private List<Key> recentKeysFor(JWSHeader header) {
+        var keys = recentKeys.getIfPresent(nameOfKey(header));
+        return keys == null ? List.of() : keys;
+    }
+
+    /// The name includes the algorithm, so that a key is never used with another one.
+    private static String nameOfKey(JWSHeader header) {
+        return header.getAlgorithm() + " " + header.getKeyID();
     }
 
     private @Nullable Jwt cached(String token) {
@@ -196,18 +156,11 @@ public final class TokenDecoder implements JwtDecoder {
                 : null;
     }
 
-    /// A token is accepted only in the spelling in which it was issued, because it is cached and is
-    /// passed on in calls that many customers share. The signature covers the spelling of the parts
-    /// before it.
+    /// A token is accepted only in plain base64url, because it is cached and is passed on in calls
+    /// that many customers share. The signature covers the spelling of the parts before it.
     static boolean isWellFormed(String token) {
-        if (token.length() > LENGTH_MAX) {
+        if (token.length() > LENGTH_MAX || !token.chars().allMatch(c -> c > ' ' && c <= 'z')) {
             return false;
-        }
-        for (int i = 0; i < token.length(); i++) {
-            char c = token.charAt(i);
-            if (c <= ' ' || c > 'z') {
-                return false;
-            }
         }
         var signature = token.substring(token.lastIndexOf('.') + 1);
         try {
@@ -216,6 +169,21 @@ public final class TokenDecoder implements JwtDecoder {
         } catch (IllegalArgumentException _) {
             return false;
         }
+    }
+
+    private static JwtDecoder verifier(JWSKeySelector<SecurityContext> keys, Clock clock) {
+        var processor = new DefaultJWTProcessor<SecurityContext>();
+        processor.setJWSKeySelector(keys);
+        processor.getJWSVerifierFactory().getJCAContext().setProvider(Es256.NATIVE);
+        // Spring's validators check the claims.
+        processor.setJWTClaimsSetVerifier((_, _) -> {});
+        var timestamps = new JwtTimestampValidator(CLOCK_SKEW);
+        timestamps.setAllowEmptyExpiryClaim(false);
+        timestamps.setClock(clock);
+        var decoder = new NimbusJwtDecoder(processor);
+        decoder.setJwtValidator(
+                new DelegatingOAuth2TokenValidator<>(timestamps, new JwtIssuerValidator(ISSUER)));
+        return decoder;
     }
 
     private static JWKSource<SecurityContext> publishedKeys(List<URI> addresses) {
@@ -270,47 +238,4 @@ public final class TokenDecoder implements JwtDecoder {
             }
         };
     }
-
-    private record Parts(String header, String payload, String signature) {
-
-        static Parts of(String token) {
-            if (!isWellFormed(token)) {
-                throw new BadJwtException("the token is too long, or is not in base64url");
-            }
-            var parts = token.split("\\.", -1);
-            if (parts.length != 3) {
-                throw new BadJwtException("the token does not have three parts");
-            }
-            return new Parts(parts[0], parts[1], parts[2]);
-        }
-
-        boolean isSignedFor(Es256.Verifier verifier) {
-            return verifier.accepts(
-                    header + "." + payload, Base64.getUrlDecoder().decode(signature));
-        }
-    }
-
-    /// @param selector finds the keys that may have signed a token with this header
-    private record Header(Map<String, Object> fields, JWKSelector selector) {
-
-        static Header parse(String base64) {
-            JWSHeader header;
-            try {
-                header = JWSHeader.parse(text(base64));
-            } catch (ParseException | RuntimeException e) {
-                throw new BadJwtException("the token's header is malformed", e);
-            }
-            if (!JWSAlgorithm.ES256.equals(header.getAlgorithm())
-                    || (header.getType() != null && !JOSEObjectType.JWT.equals(header.getType()))
-                    || header.getCriticalParams() != null
-                    || !header.isBase64URLEncodePayload()) {
-                throw new BadJwtException("the token is not an ordinary JWT with ES256");
-            }
-            var matcher =
-                    new JWKMatcher.Builder(JWKMatcher.forJWSHeader(header)).curve(Curve.P_256);
-            return new Header(header.toJSONObject(), new JWKSelector(matcher.build()));
-        }
-    }
-
-    private record RecentHeader(Header header, Es256.Verifier verifier) {}
 }

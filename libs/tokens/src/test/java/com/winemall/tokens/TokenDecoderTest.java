@@ -26,11 +26,9 @@ import com.winemall.embedded.FreePorts;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +90,10 @@ class TokenDecoderTest {
         refuses(signed(KEY, claims("anna").expirationTime(null).build()));
         refuses(new PlainJWT(claims("anna").build()).serialize());
         refuses(signed(JWSAlgorithm.HS256, new MACSigner(publicKey)));
-        refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES512)));
+        refuses(
+                signed(
+                        JWSAlgorithm.ES512,
+                        new ECDSASigner(new ECKeyGenerator(Curve.P_521).generate())));
         refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JOSE)));
         refuses(signed(new JWSHeader.Builder(JWSAlgorithm.ES256).criticalParams(Set.of("new"))));
         refuses(
@@ -109,31 +110,13 @@ class TokenDecoderTest {
     }
 
     @Test
-    void the_jdk_verifies_native_signatures()
-            throws GeneralSecurityException, JOSEException, ParseException {
-        assertThat(Conscrypt.isConscrypt(Es256.newSignature().getProvider()))
-                .isEqualTo(Conscrypt.isAvailable());
+    void the_jdk_verifies_native_signatures() throws JOSEException, ParseException {
+        assertThat(Es256.NATIVE != null).isEqualTo(Conscrypt.isAvailable());
         for (int i = 0; i < 20; i++) {
             var token = token("안나");
 
             assertThat(SignedJWT.parse(token).verify(new ECDSAVerifier(KEY))).isTrue();
             assertThat(decoder.decode(token).getSubject()).isEqualTo("안나");
-        }
-    }
-
-    @Test
-    void only_the_lower_of_the_two_forms_of_a_signature_is_valid()
-            throws JOSEException, ParseException {
-        var half = Curve.P_256.toECParameterSpec().getOrder().shiftRight(1);
-        // The JDK signs in either form with the same probability.
-        for (int i = 0; i < 30; i++) {
-            var token = signed(JWSAlgorithm.ES256, new ECDSASigner(KEY));
-            var s = new BigInteger(1, SignedJWT.parse(token).getSignature().decode(), 32, 32);
-            if (s.compareTo(half) > 0) {
-                refuses(token);
-            } else {
-                assertThat(decoder.decode(token).getSubject()).isEqualTo("anna");
-            }
         }
     }
 

@@ -8,14 +8,11 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
-import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
-import java.math.BigInteger;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -146,20 +143,10 @@ public final class TestTokens {
                             new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
                             claims);
             token.sign(new ECDSASigner(key));
-            var text = token.serialize();
-            return text.substring(0, text.lastIndexOf('.') + 1)
-                    + withLowerS(token.getSignature().decode());
+            return token.serialize();
         } catch (JOSEException e) {
             throw new IllegalStateException("token not signed", e);
         }
-    }
-
-    /// The services accept only this one of a signature's two forms.
-    private static Base64URL withLowerS(byte[] signature) {
-        var s = new BigInteger(1, signature, 32, 32);
-        var other = Curve.P_256.toECParameterSpec().getOrder().subtract(s);
-        var lower = ECKey.encodeCoordinate(256, s.min(other)).decode();
-        return Base64URL.encode(ByteBuffer.allocate(64).put(signature, 0, 32).put(lower).array());
     }
 
     private static ECKey newKey(String id) {
