@@ -15,6 +15,7 @@ class ArchitectureTest {
 
     @Test
     void the_modules_use_only_what_they_declare() {
-        ApplicationModules.of(CouponApplication.class).verify();
+        // verify() throws only once in a JVM, so a second attempt of this test would pass.
+        ApplicationModules.of(CouponApplication.class).detectViolations().throwIfPresent();
     }
 }

@@ -16,6 +16,7 @@ class ArchitectureTest {
     /// A module uses only the modules that its `package-info` allows, and only their API.
     @Test
     void the_modules_keep_to_their_walls() {
-        ApplicationModules.of(ProductApplication.class).verify();
+        // verify() throws only once in a JVM, so a second attempt of this test would pass.
+        ApplicationModules.of(ProductApplication.class).detectViolations().throwIfPresent();
     }
 }

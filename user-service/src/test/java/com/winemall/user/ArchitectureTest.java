@@ -16,6 +16,7 @@ class ArchitectureTest {
     /// A module uses only the modules that its `package-info` allows.
     @Test
     void the_modules_keep_to_their_walls() {
-        ApplicationModules.of(UserApplication.class).verify();
+        // verify() throws only once in a JVM, so a second attempt of this test would pass.
+        ApplicationModules.of(UserApplication.class).detectViolations().throwIfPresent();
     }
 }
