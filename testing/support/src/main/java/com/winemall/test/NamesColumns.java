@@ -7,15 +7,15 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Finds `select *`, `returning *` and `alias.*` in a class's string constants. A `*` may stand for
-/// what `unnest` or a common table expression of the same statement returns: those have the columns
-/// that the statement itself names.
+/// Finds `select *`, `returning *` and `alias.*` in a class's strings, including those of its
+/// annotations. A `*` may stand for what `unnest` or a common table expression of the same
+/// statement returns: those have the columns that the statement itself names.
 final class NamesColumns extends ArchCondition<JavaClass> {
 
     private static final Pattern STATEMENT =
@@ -64,8 +64,8 @@ final class NamesColumns extends ArchCondition<JavaClass> {
         try (var source = type.getSource().orElseThrow().getUri().toURL().openStream()) {
             var constants = ClassFile.of().parse(source.readAllBytes()).constantPool();
             return StreamSupport.stream(constants.spliterator(), false)
-                    .filter(StringEntry.class::isInstance)
-                    .map(entry -> ((StringEntry) entry).stringValue())
+                    .filter(Utf8Entry.class::isInstance)
+                    .map(entry -> ((Utf8Entry) entry).stringValue())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -62,9 +62,7 @@ class DirectoryController implements DirectoryApi {
     @Operation(summary = "Get the directory's entries of some members")
     @Override
     public List<DirectoryEntry> directoryEntries(WantedEntries body) {
-        return members.findAllWithIds(body.ids()).stream()
-                .map(DirectoryController::entryOf)
-                .toList();
+        return members.findByIdIn(body.ids()).stream().map(DirectoryController::entryOf).toList();
     }
 
     private static DirectoryEntry entryOf(Member member) {

@@ -43,7 +43,7 @@ class MemberFinder {
                         .param("max", max)
                         .query((row, _) -> row.getObject("id", UUID.class))
                         .list();
-        return members.findAllWithIds(ids).stream()
+        return members.findByIdIn(ids).stream()
                 .sorted(Comparator.comparingInt(member -> ids.indexOf(member.getId())))
                 .toList();
     }

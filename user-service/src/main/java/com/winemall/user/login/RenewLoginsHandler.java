@@ -81,9 +81,7 @@ class RenewLoginsHandler {
                         .map(Renewal.Renewed.class::cast)
                         .toList();
         var ids = renewed.stream().map(it -> it.customerId().value()).toList();
-        var byId =
-                members.findAllWithIds(ids).stream()
-                        .collect(Collectors.toMap(Member::id, it -> it));
+        var byId = members.findByIdIn(ids).stream().collect(Collectors.toMap(Member::id, it -> it));
         // A new password may have been stored before the members were read. An access token with
         // the member's new version would then escape the revocation.
         var ended =

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Lock;
-import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.repository.Repository;
 
 /// The members. [RegisterMembersHandler] adds them.
@@ -46,13 +45,7 @@ public interface Members extends Repository<Member, UUID> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<Member> findLockedByUnsubscribeToken(String token);
 
-    default List<Member> findAllWithIds(Collection<UUID> ids) {
-        return findAllInArray(ids.toArray(UUID[]::new));
-    }
-
-    /// With an array as its parameter, the query is prepared once for any number of ids.
-    @NativeQuery("select * from member where id = any(:ids)")
-    List<Member> findAllInArray(UUID[] ids);
+    List<Member> findByIdIn(Collection<UUID> ids);
 
     List<Member> findByIdInOrEmailKeyIn(Collection<UUID> ids, Collection<String> keys);
 
