@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
@@ -120,9 +123,13 @@ class AccessTokenIT {
                         new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(ours.kid()).build(),
                         claims("winemall", member, now));
         symmetric.sign(new MACSigner(ours.publicKey().getEncoded()));
-        var otherIssuer = signed(JWSAlgorithm.ES256, ours, claims("another-issuer", member, now));
-        var otherAlgorithm = signed(JWSAlgorithm.ES512, ours, claims("winemall", member, now));
-        var whole = signed(JWSAlgorithm.ES256, ours, claims("winemall", member, now));
+        var otherIssuer = signed(ours, claims("another-issuer", member, now));
+        var otherAlgorithm =
+                new SignedJWT(
+                        new JWSHeader.Builder(JWSAlgorithm.ES512).keyID(ours.kid()).build(),
+                        claims("winemall", member, now));
+        otherAlgorithm.sign(new ECDSASigner(new ECKeyGenerator(Curve.P_521).generate()));
+        var whole = signed(ours, claims("winemall", member, now));
 
         var tampered = new StringBuilder(whole);
         int middle = whole.indexOf('.') + 20;
@@ -136,7 +143,7 @@ class AccessTokenIT {
                                 TestTokens.admin(member),
                                 symmetric.serialize(),
                                 otherIssuer,
-                                otherAlgorithm,
+                                otherAlgorithm.serialize(),
                                 tampered.toString(),
                                 whole.substring(0, whole.lastIndexOf('.') + 1)))
                 .allSatisfy(token -> {
@@ -189,9 +196,8 @@ class AccessTokenIT {
         return JWKSet.parse(api.get("/.well-known/jwks.json").body());
     }
 
-    private static String signed(JWSAlgorithm algorithm, SigningKey key, JWTClaimsSet claims) {
-        var header = new JWSHeader.Builder(algorithm).keyID(key.kid()).build();
-        return new Es256.Signer(header, key.privateKey()).sign(claims);
+    private static String signed(SigningKey key, JWTClaimsSet claims) {
+        return new Es256.Signer(key.kid(), key.privateKey()).sign(claims);
     }
 
     private static JWTClaimsSet claims(String issuer, CustomerId subject, Instant now) {
