@@ -38,7 +38,7 @@ public class Outbox {
         add(List.of(message));
     }
 
-    /// Like [#add(List)], for messages that nobody waits for. They wait up to 200 ms for other
+    /// Like [#add(List)], for messages that no saga waits for. They wait up to 200 ms for other
     /// messages, and then share a request to Kafka and a poll of each consumer with those. Their
     /// order among other messages may change.
     @Transactional(propagation = Propagation.MANDATORY)
