@@ -44,11 +44,6 @@ final class Programs {
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow");
 
-    /// For JVMs that start at the same time: their JIT compilers would take most of the CPU. A
-    /// single JVM with all services needs the normal priority, or its code stays slow for minutes.
-    private static final List<String> COMPILE_LATER =
-            List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=5");
-
     /// About twice the JVM's thresholds. Much code passes those during a start, and is hardly run
     /// again.
     private static final List<String> OPTIMISE_LESS =
@@ -75,7 +70,7 @@ final class Programs {
             "-Djdk.virtualThreadScheduler.parallelism="
                     + Math.max(6, Runtime.getRuntime().availableProcessors());
 
-    /// For JVMs that do little: optimising their code would cost more CPU and memory than it saves.
+    /// For JVMs in which optimising the code would cost more CPU and memory than it saves.
     private static final String COMPILE_ONCE = "-XX:TieredStopAtLevel=1";
 
     private final MallHome home;
@@ -194,7 +189,7 @@ final class Programs {
                         "-XX:CompilerDirectivesFile=" + directives));
         // With fewer than four processors the JVM has one thread that optimises code. Under load it
         // would need five minutes for that of all services.
-        if (Runtime.getRuntime().availableProcessors() < 4) {
+        if (hasFewProcessors()) {
             options.addFirst("-XX:CICompilerCount=3");
         }
         return options;
@@ -227,7 +222,10 @@ final class Programs {
     List<String> service(MallService service, int instance) {
         var app = app(service.id);
         var command = options(List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
-        command.addAll(COMPILE_LATER);
+        command.add(MORE_CARRIERS);
+        // Seven optimising compilers would take few processors for many minutes, during which the
+        // code is slowed down by collecting profiles for them.
+        command.addAll(hasFewProcessors() ? List.of(COMPILE_ONCE) : INLINE_LESS);
         command.add(app.mainClass());
         command.add("--server.port=" + port(service, instance));
         command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
@@ -283,6 +281,10 @@ final class Programs {
     private ServiceApp app(String module) {
         return apps.computeIfAbsent(
                 module, _ -> ServiceApp.of(home, module, isRunning.test(module)));
+    }
+
+    private static boolean hasFewProcessors() {
+        return Runtime.getRuntime().availableProcessors() < 4;
     }
 
     private static String ownClassPath() {
