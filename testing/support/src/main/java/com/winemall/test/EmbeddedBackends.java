@@ -18,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
 final class EmbeddedBackends implements Backends {
 
     /// Shared by all modules, so that PostgreSQL is unpacked once.
-    private static final Path BINARIES =
+    static final Path BINARIES =
             Path.of(System.getProperty("java.io.tmpdir"), "winemall-test-binaries");
 
     private final Path directory = temporaryDirectory();

@@ -7,19 +7,33 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Forwards TCP connections to a server. Shutting it simulates an outage for its clients only.
+/// Forwards TCP connections to a server. It simulates an outage, a silent network or a long
+/// distance for its clients only.
 public final class TcpProxy implements AutoCloseable {
 
-    private final InetSocketAddress server;
     private final Set<Socket> passing = ConcurrentHashMap.newKeySet();
+    private volatile Route route;
+    private volatile Duration delay = Duration.ZERO;
     private ServerSocket entrance;
 
     private TcpProxy(InetSocketAddress server) {
-        this.server = server;
+        this.route = new Route(server, new AtomicBoolean());
         this.entrance = listen(0);
+    }
+
+    /// A proxy for the server with this port on localhost.
+    public static TcpProxy to(int port) {
+        return new TcpProxy(local(port));
     }
 
     /// A proxy for the server with this address.
@@ -31,6 +45,26 @@ public final class TcpProxy implements AutoCloseable {
     public String through(URI address) {
         return address.toString()
                 .replaceFirst(":" + address.getPort(), ":" + entrance.getLocalPort());
+    }
+
+    public int port() {
+        return entrance.getLocalPort();
+    }
+
+    /// Keeps the connections to the present server open, and accepts new ones, but passes nothing
+    /// on them, not even their end.
+    public void silence() {
+        route.isSilent().set(true);
+    }
+
+    /// Forwards new connections to this port on localhost. Open ones stay as they are.
+    public void switchTo(int port) {
+        route = new Route(local(port), new AtomicBoolean());
+    }
+
+    /// Delays all bytes by this time in each direction, without limiting the throughput.
+    public void delay(Duration oneWay) {
+        delay = oneWay;
     }
 
     /// Closes all connections and accepts no new ones.
@@ -53,7 +87,7 @@ public final class TcpProxy implements AutoCloseable {
         try {
             var listening = new ServerSocket();
             listening.setReuseAddress(true);
-            listening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            listening.bind(local(port));
             Thread.ofVirtual().start(() -> accept(listening));
             return listening;
         } catch (IOException e) {
@@ -64,27 +98,79 @@ public final class TcpProxy implements AutoCloseable {
     private void accept(ServerSocket listening) {
         while (!listening.isClosed()) {
             try {
-                var client = listening.accept();
-                var target = new Socket(server.getAddress(), server.getPort());
-                passing.add(client);
-                passing.add(target);
-                Thread.ofVirtual().start(() -> pump(client, target));
-                Thread.ofVirtual().start(() -> pump(target, client));
+                connect(listening.accept(), route);
             } catch (IOException _) {
                 // The proxy is shut, or the server is down.
             }
         }
     }
 
-    private void pump(Socket from, Socket to) {
-        try {
-            from.getInputStream().transferTo(to.getOutputStream());
-        } catch (IOException _) {
-            // One side closed its connection; the other one is closed below.
-        } finally {
-            close(from);
-            close(to);
+    private void connect(Socket client, Route by) throws IOException {
+        passing.add(client);
+        if (by.isSilent().get()) {
+            return;
         }
+        try {
+            var target = new Socket(by.server().getAddress(), by.server().getPort());
+            passing.add(target);
+            forward(client, target, by);
+            forward(target, client, by);
+        } catch (IOException e) {
+            close(client);
+            throw e;
+        }
+    }
+
+    private void forward(Socket from, Socket to, Route by) throws IOException {
+        to.setTcpNoDelay(true);
+        var underWay = new LinkedBlockingQueue<Chunk>();
+        Thread.ofPlatform().daemon().start(() -> read(from, underWay));
+        Thread.ofPlatform()
+                .daemon()
+                .start(() -> {
+                    write(underWay, to, by);
+                    if (!by.isSilent().get()) {
+                        close(from);
+                        close(to);
+                    }
+                });
+    }
+
+    private void read(Socket from, BlockingQueue<Chunk> underWay) {
+        var buffer = new byte[65_536];
+        try {
+            var input = from.getInputStream();
+            for (int count = input.read(buffer); count > 0; count = input.read(buffer)) {
+                underWay.add(
+                        new Chunk(
+                                ByteBuffer.wrap(Arrays.copyOf(buffer, count)),
+                                System.nanoTime() + delay.toNanos()));
+            }
+        } catch (IOException _) {
+            // A broken connection ends like a closed one.
+        }
+        underWay.add(new Chunk(ByteBuffer.allocate(0), 0));
+    }
+
+    private static void write(BlockingQueue<Chunk> underWay, Socket to, Route by) {
+        try {
+            for (var chunk = underWay.take();
+                    chunk.bytes().hasRemaining();
+                    chunk = underWay.take()) {
+                TimeUnit.NANOSECONDS.sleep(chunk.dueNanos() - System.nanoTime());
+                if (!by.isSilent().get()) {
+                    to.getOutputStream().write(chunk.bytes().array());
+                }
+            }
+        } catch (IOException _) {
+            // The receiver has closed its connection; the caller closes the other one.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static InetSocketAddress local(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     private static void close(AutoCloseable thing) {
@@ -94,4 +180,9 @@ public final class TcpProxy implements AutoCloseable {
             throw new IllegalStateException(e);
         }
     }
+
+    private record Route(InetSocketAddress server, AtomicBoolean isSilent) {}
+
+    /// @param bytes empty at the end of the stream
+    private record Chunk(ByteBuffer bytes, long dueNanos) {}
 }
