@@ -35,10 +35,12 @@ record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigr
         } catch (SQLException e) {
             throw new DataAccessResourceFailureException("database not checked for a pooler", e);
         }
+        var jdbc = JdbcClient.create(settings.getDataSource());
+        LocaleCheck.requireUnicode(jdbc);
         var schemas = schemasOf(settings);
         var migrations = schemas.stream().flatMap(it -> Stream.of(it.info().all())).toList();
         requireUnchanged(migrations);
-        VersionGuards.requireKnownData(JdbcClient.create(settings.getDataSource()), migrations);
+        VersionGuards.requireKnownData(jdbc, migrations);
         schemas.forEach(migration::migrate);
     }
 

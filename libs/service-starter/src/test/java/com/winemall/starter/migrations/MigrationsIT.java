@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -42,7 +44,11 @@ class MigrationsIT {
 
     @BeforeEach
     void prepare() {
-        url = Backends.get().freshDatabase();
+        use(Backends.get().freshDatabase());
+    }
+
+    private void use(String jdbcUrl) {
+        url = jdbcUrl;
         var database = new DriverManagerDataSource(url, USER, PASSWORD);
         jdbc = JdbcClient.create(database);
         flyway =
@@ -97,6 +103,49 @@ class MigrationsIT {
                 .update();
 
         assertThatCode(() -> checked.migrate(flyway)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "encoding 'UTF8' locale 'C'",
+                "encoding 'SQL_ASCII' locale 'C'",
+                "locale_provider builtin builtin_locale 'C.UTF-8' lc_ctype 'C'",
+                "locale_provider builtin builtin_locale 'C'"
+            })
+    void a_database_in_which_searches_would_miss_words_is_refused(String options) {
+        useDatabaseWith(options);
+
+        assertThatThrownBy(this::migrate)
+                .hasMessageContaining("has the locale C")
+                .isInstanceOfSatisfying(
+                        InvalidSetting.class,
+                        e -> assertThat(e.action()).contains("locale 'C.UTF-8'", "localeCType"));
+
+        assertThat(tables()).isEmpty();
+        assertThat(findsAllWords()).isFalse();
+    }
+
+    @Test
+    void a_database_that_only_sorts_by_the_locale_c_is_accepted() {
+        useDatabaseWith("lc_collate 'C' lc_ctype 'C.UTF-8'");
+
+        migrate();
+
+        assertThat(findsAllWords()).isTrue();
+    }
+
+    private void useDatabaseWith(String options) {
+        var name = url.substring(url.lastIndexOf('/') + 1) + "_locale";
+        jdbc.sql("create database %s template template0 %s".formatted(name, options)).update();
+        use(Backends.get().databases() + name);
+    }
+
+    private boolean findsAllWords() {
+        jdbc.sql("create extension pg_trgm").update();
+        return jdbc.sql("select 'Échezeaux' ilike 'éche%' and cardinality(show_trgm('부르고뉴')) > 0")
+                .query(Boolean.class)
+                .single();
     }
 
     /// A migration of a later version, with its guard.
