@@ -22,9 +22,10 @@ public class LiveBroadcast implements NotificationListener {
         this.feeds = feeds;
     }
 
-    /// Sends the updates when the current transaction commits.
+    /// Sends the updates after the current transaction has committed.
     public void announce(Collection<CustomerUpdate> updates) {
-        notifications.send(CHANNEL, updates.stream().map(json::writeValueAsString).toList());
+        notifications.sendAfterCommit(
+                CHANNEL, updates.stream().map(json::writeValueAsString).toList());
     }
 
     @Override

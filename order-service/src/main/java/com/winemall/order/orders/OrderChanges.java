@@ -34,13 +34,13 @@ class OrderChanges implements NotificationListener {
         this.self = ids.next().toString();
     }
 
-    /// Announces the changed orders when the current transaction commits.
+    /// Announces the changed orders after the current transaction has committed.
     void announce(Collection<Order> changed) {
         if (changed.isEmpty()) {
             return;
         }
         List<Order> orders = List.copyOf(changed);
-        notifications.send(CHANNEL, orders.stream().map(this::notice).toList());
+        notifications.sendAfterCommit(CHANNEL, orders.stream().map(this::notice).toList());
         AfterCommit.run(() -> listeners.forEach(listener -> orders.forEach(listener::changed)));
     }
 

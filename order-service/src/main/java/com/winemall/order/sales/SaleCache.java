@@ -42,9 +42,9 @@ public class SaleCache implements NotificationListener {
         return find(id).filter(Sale::isRelease);
     }
 
-    /// Notifies all instances that a sale has changed, when the current transaction commits.
+    /// Notifies all instances that a sale has changed, after the current transaction has committed.
     void announce(SaleId changed) {
-        notifications.send(CHANNEL, List.of(changed.toString()));
+        notifications.sendAfterCommit(CHANNEL, List.of(changed.toString()));
         AfterCommit.run(() -> known.invalidate(changed));
     }
 

@@ -103,7 +103,7 @@ public class Holidays implements NotificationListener {
             var plan = plans.findLockedById(HolidayPlan.THE_ONE);
             keep(plan.holiday());
             change.accept(plan);
-            notifications.send(CHANNEL, List.of("changed"));
+            notifications.sendWithCommit(CHANNEL, List.of("changed"));
         });
         resync();
     }

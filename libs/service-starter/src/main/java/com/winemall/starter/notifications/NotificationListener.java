@@ -10,6 +10,7 @@ public interface NotificationListener {
 
     void received(String notice);
 
-    /// Called after every connect: notifications sent before it were lost.
+    /// Called when notifications may have been lost: after every connect, and after an instance has
+    /// died or has dropped some.
     default void resync() {}
 }

@@ -1,35 +1,30 @@
 package com.winemall.starter.notifications;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.worker.Worker;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.context.annotation.Import;
 
 /// Sends notifications, and receives those of all instances on a connection of its own. A service
 /// that has a [NotificationListener] imports this class.
+@Import(NotificationSender.class)
 public class PostgresNotifications extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresNotifications.class);
 
-    /// PostgreSQL limits the payload of a notification to 8,000 bytes.
-    private static final int PAYLOAD_BYTES_MAX = 7_900;
-
-    private static final String SEPARATOR = "\n";
     private static final Duration LISTENING = Duration.ofMillis(500);
 
     /// The connection is checked after this time without a notification, because a broken
@@ -38,65 +33,51 @@ public class PostgresNotifications extends Worker {
 
     private static final Duration BEFORE_RECONNECT = Duration.ofSeconds(1);
 
-    private final JdbcClient jdbc;
+    private final NotificationSender sender;
     private final DataSource database;
     private final ObjectProvider<NotificationListener> listeners;
 
     PostgresNotifications(
-            JdbcClient jdbc, DataSource database, ObjectProvider<NotificationListener> listeners) {
+            NotificationSender sender,
+            DataSource database,
+            ObjectProvider<NotificationListener> listeners) {
         super("notices");
-        this.jdbc = jdbc;
+        this.sender = sender;
         this.database = database;
         this.listeners = listeners;
     }
 
-    /// Sends the notifications when the current transaction commits.
+    /// Sends the notifications as part of the current transaction, so that a crash cannot lose
+    /// them. Use it only for rare changes: PostgreSQL commits such transactions one after the
+    /// other, and each waits for the synchronous replica.
     ///
     /// @param notifications without line breaks
-    public void send(String channel, Collection<String> notifications) {
-        if (notifications.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        select pg_notify(:channel, payload)
-                        from unnest(:payloads::text[]) as payload
-                        """)
-                .param("channel", channel)
-                .param("payloads", payloads(notifications).toArray(String[]::new))
-                .query((_, _) -> true)
-                .list();
+    public void sendWithCommit(String channel, Collection<String> notifications) {
+        sender.sendNow(Map.of(channel, notifications));
     }
 
-    /// Joins them into as few notifications as possible: PostgreSQL serialises commits that notify.
-    private static List<String> payloads(Collection<String> notifications) {
-        List<String> payloads = new ArrayList<>();
-        var payload = new StringBuilder();
-        int bytes = 0;
-        for (var notice : notifications) {
-            int more = notice.getBytes(UTF_8).length + SEPARATOR.length();
-            if (bytes > 0 && bytes + more > PAYLOAD_BYTES_MAX) {
-                payloads.add(payload.toString());
-                payload.setLength(0);
-                bytes = 0;
-            }
-            payload.append(bytes == 0 ? "" : SEPARATOR).append(notice);
-            bytes += more;
+    /// Sends the notifications shortly after the current transaction has committed. They may arrive
+    /// twice, or in another order than that of the commits. If they are lost, all instances call
+    /// [NotificationListener#resync].
+    ///
+    /// @param notifications without line breaks
+    public void sendAfterCommit(String channel, Collection<String> notifications) {
+        if (!notifications.isEmpty()) {
+            AfterCommit.run(() -> sender.enqueue(channel, notifications));
         }
-        payloads.add(payload.toString());
-        return payloads;
     }
 
     @Override
     protected void work() {
+        var heartbeats = new Heartbeats(sender.instance());
         var byChannel =
-                listeners.stream()
+                Stream.concat(listeners.stream(), Stream.of(heartbeats))
                         .collect(
                                 Collectors.toMap(
                                         NotificationListener::channel, Function.identity()));
         while (isRunning()) {
             try {
-                listen(byChannel);
+                listen(byChannel, heartbeats);
             } catch (SQLException | RuntimeException e) {
                 log.atWarn().setCause(e).log("LISTEN connection lost; reconnecting");
                 LockSupport.parkNanos(BEFORE_RECONNECT.toNanos());
@@ -104,10 +85,12 @@ public class PostgresNotifications extends Worker {
         }
     }
 
-    private void listen(Map<String, NotificationListener> byChannel) throws SQLException {
+    private void listen(Map<String, NotificationListener> byChannel, Heartbeats heartbeats)
+            throws SQLException {
         var listen = "listen " + String.join(";listen ", byChannel.keySet());
         try (var connection = database.getConnection();
-                var statement = connection.createStatement()) {
+                var statement = connection.createStatement();
+                Subscription _ = () -> statement.execute("unlisten *")) {
             var notifications = connection.unwrap(PGConnection.class);
             statement.execute(listen);
             // Notifications sent before this moment were not received.
@@ -119,6 +102,10 @@ public class PostgresNotifications extends Worker {
                     var listener = Objects.requireNonNull(byChannel.get(notification.getName()));
                     notification.getParameter().lines().forEach(listener::received);
                 }
+                if (heartbeats.takeLoss()) {
+                    log.info("notifications may have been lost; reading the current state");
+                    byChannel.values().forEach(NotificationListener::resync);
+                }
                 if (received.length > 0) {
                     quietSince = System.nanoTime();
                 } else if (System.nanoTime() - quietSince > QUIET_MAX.toNanos()) {
@@ -127,7 +114,6 @@ public class PostgresNotifications extends Worker {
                     quietSince = System.nanoTime();
                 }
             }
-            statement.execute("unlisten *");
         }
     }
 
@@ -143,5 +129,13 @@ public class PostgresNotifications extends Worker {
     @Override
     public int getPhase() {
         return 1;
+    }
+
+    /// Ends also after a listener's failure. Otherwise the connection would go on collecting
+    /// notifications in the pool.
+    private interface Subscription extends AutoCloseable {
+
+        @Override
+        void close() throws SQLException;
     }
 }

@@ -56,7 +56,7 @@ class PackSizeCopies extends BatchListener<ProductEvent>
         only(PackSizeChanged.class, events).stream()
                 .sorted(Comparator.comparing(PackSizeChanged::productId))
                 .forEach(this::store);
-        notifications.send(CHANNEL, List.of("changed"));
+        notifications.sendWithCommit(CHANNEL, List.of("changed"));
     }
 
     /// Stores a pack size whose event was lost, whatever the version of the stored one is.
