@@ -19,6 +19,7 @@ spring:
       keepalive-time: 60000
       data-source-properties:
         connectTimeout: 3
+        # The longest that a statement may take. A failover does not wait for it (ADR 81).
         socketTimeout: 30
         # Number of executions after which a statement is prepared on the server.
         prepareThreshold: 3
