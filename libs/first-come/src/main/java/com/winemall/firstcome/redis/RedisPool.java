@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param unwritten admitted units that PostgreSQL has not stored yet
 /// @param entries of the stream that PostgreSQL has not stored yet
-/// @param sameRun whether Redis has not been restarted since the pool was built
+/// @param sameRun whether there was no restart and no failover since the pool was built
 /// @param rebuilding how long the current rebuild has been running; zero if there is none
 /// @param counts number of counters of the last seconds
 /// @param queueMoved whether positions have changed since they were last read

@@ -114,7 +114,8 @@ public class PoolAudits {
 
     private static PoolAudit audit(PoolRow pool, JdbcAdmissions.Sums sums, RedisPool inRedis) {
         var database = PoolAudit.Side.of(pool, sums);
-        if (!inRedis.exists() && pool.state() == PoolState.SETTLED) {
+        // A settled pool is not rebuilt, so its copy may be missing or behind after a failover.
+        if (!inRedis.sameRun() && pool.state() == PoolState.SETTLED) {
             return new PoolAudit(
                     pool.poolId(), pool.quantity(), rowDrift(pool, sums), database, database);
         }

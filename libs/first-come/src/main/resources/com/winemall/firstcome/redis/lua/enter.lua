@@ -21,14 +21,6 @@ local EPOCH_OF_FIRST_BUILD = 2
 local state, run, per_person_of_pool, has_queue, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
     POOL, 'state', 'run', 'perPerson', 'line', 'rate', 'opens', 'closes'))
 
-local outdated
-local function is_pool_outdated()
-  if outdated == nil then
-    outdated = is_outdated(run)
-  end
-  return outdated
-end
-
 -- `now` is set to the time of the arrival that is being decided. `last_arrival` is that of the last ticket or
 -- draw, and never goes back.
 local clock, last_arrival = now, math.max(number('lastArrival'), now - LAG_MAX)
@@ -149,9 +141,6 @@ local next_lot = first_lot()
 -- A person has one lot. The first arrival counts. A later one stores that lot once more, so that no reply
 -- confirms a lot whose commit is still under way.
 local function join_lottery(arrival, opens)
-  if is_pool_outdated() then
-    return { 'NOT_READY' }
-  end
   local first = arrival_of(arrival.lot)
   if not first then
     first = arrival
@@ -226,9 +215,6 @@ local function decide(arrival)
     return answer(arrival, 'soldOut', 'SOLD_OUT')
   end
 
-  if is_pool_outdated() then
-    return { 'NOT_READY' }
-  end
   reply = not arrival.is_drawn and reply_of_waiting_room(arrival)
   if reply then
     return reply
@@ -316,7 +302,7 @@ local function draw()
     return false
   end
   local step = next_step()
-  while step and steps_left > 0 and not is_pool_outdated() do
+  while step and steps_left > 0 do
     step()
     has_limited_queue = field('queueUnits')
     step, steps_left = next_step(), steps_left - 1
@@ -340,14 +326,14 @@ end
 
 local function reply_to(arrival)
   if not draw() then
-    return { outdated and 'NOT_READY' or 'BEHIND' }
+    return { 'BEHIND' }
   end
   -- Each ticket has a time of its own, which is later than that of the one before.
   now = math.max(math.min(tonumber(arrival.at) or clock, clock), last_arrival + 1)
   return awaits_gateways(arrival) and { 'BEHIND' } or decide(arrival)
 end
 
-local is_ready = state == 'OPEN' or state == 'PAUSED'
+local is_ready = (state == 'OPEN' or state == 'PAUSED') and not is_outdated(run)
 if is_ready then
   draw()
 end

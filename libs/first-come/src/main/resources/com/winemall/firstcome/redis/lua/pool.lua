@@ -19,10 +19,18 @@ local GROUP = 'writers'
 local time = redis.call('TIME')
 local second, now = time[1], time[1] * 1000000 + time[2]
 
--- Whether Redis was restarted since the pool was built. It may have lost its last second, so the pool has
--- to be rebuilt.
+-- Names the server and its time as a primary. The replication id changes with each promotion, also if the same
+-- process was a primary before.
+local function current_run()
+  local replication = redis.call('INFO', 'replication')
+  return string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
+      .. (string.match(replication, 'role:master.*master_replid:(%w+)') or '')
+end
+
+-- Whether there was a restart or a failover since the pool was built. Redis may have lost its last changes, so
+-- it decides nothing until the pool is rebuilt.
 local function is_outdated(run)
-  return string.match(redis.call('INFO', 'server'), 'run_id:(%w+)') ~= run
+  return current_run() ~= run
 end
 
 local function field(name)
@@ -213,7 +221,7 @@ local function serve_queue(writer, limit)
   local entries = {}
   while #entries < limit and field('state') == 'OPEN' do
     local person = redis.call('ZRANGE', QUEUE, 0, 0)[1]
-    if not person then
+    if not person or (#entries == 0 and is_outdated(field('run'))) then
       break
     end
     local admission = admission_of(person)

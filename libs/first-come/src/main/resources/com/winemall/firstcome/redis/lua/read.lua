@@ -1,4 +1,4 @@
--- Returns the state of the pool for RedisPool.java, also whether Redis has been restarted since the
+-- Returns the state of the pool for RedisPool.java, also whether there was a restart or a failover since the
 -- pool was built.
 local look = redis.call('HMGET', POOL, 'state', 'epoch', 'quantity', 'free', 'held', 'sold',
     'withdrawn', 'unwritten', 'since', 'run', 'moves', 'movesTold')

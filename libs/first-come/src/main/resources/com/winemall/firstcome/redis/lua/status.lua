@@ -1,7 +1,7 @@
 -- Returns what the person has, without a change. Redis knows only the last ticket of a person. If that one
 -- has ended, the result is OLDER, and PostgreSQL knows the earlier ones.
 local state = field('state')
-if not state or state == 'REBUILDING' then
+if not state or state == 'REBUILDING' or is_outdated(field('run')) then
   return { 'NOT_READY' }
 end
 local person, lot = ARGV[1], ARGV[2]
