@@ -22,6 +22,7 @@
     <module>testing/embedded</module>
     <module>testing/support</module>
     <module>libs/tokens</module>
+    <module>libs/redis</module>
     <module>libs/service-starter</module>
     <module>libs/audit</module>
     <module>libs/first-come</module>
@@ -199,6 +200,11 @@
       <dependency>
         <groupId>com.winemall</groupId>
         <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.winemall</groupId>
+        <artifactId>redis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -26,6 +26,21 @@
       <artifactId>settings</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.winemall</groupId>
+      <artifactId>redis</artifactId>
+      <exclusions>
+        <!-- The gateway has neither repositories nor transactions, and starts faster without them. -->
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-data-commons</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-transaction</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- The barcodes of packing slips. -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
@@ -42,10 +57,6 @@
     <dependency>
       <groupId>io.projectreactor.addons</groupId>
       <artifactId>reactor-pool</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

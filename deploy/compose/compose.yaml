@@ -51,7 +51,6 @@ x-no-secrets: &no-secrets
   WINEMALL_FIRSTCOME_RECEIPTKEY: ""
   WINEMALL_IDENTIFICATION_PORTONE_APISECRET: ""
   WINEMALL_KEYS_ENCRYPTIONSECRET: ""
-  WINEMALL_LIMITS_REDIS: ""
   WINEMALL_LOGIN_PROVIDERS_KAKAO_ADMINKEY: ""
   WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTSECRET: ""
   WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTSECRET: ""
@@ -268,8 +267,7 @@ services:
     # For WINEMALL_SHOP_TEXTS=/texts.
     volumes: [./texts:/texts:ro]
     environment:
-      <<: [*defaults, *no-secrets]
-      WINEMALL_LIMITS_REDIS: ${WINEMALL_LIMITS_REDIS:-redis://:${WINEMALL_REDIS_PASSWORD:?see README.md}@redis:6379}
+      <<: [*redis, *defaults, *no-secrets]
 
   # With COMPOSE_PROFILES=https: the gateway at https://$WINEMALL_HOST, with an automatically renewed certificate.
   https:

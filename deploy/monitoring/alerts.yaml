@@ -152,6 +152,15 @@ groups:
         annotations:
           summary: "{{ $value }} threads of {{ $labels.service }} wait for a database connection"
           runbook_url: docs/runbook.md#database-connections-are-short
+      - alert: RedisUnavailable
+        # A failover is over before this fires. LimitsWithoutRedis covers the gateway.
+        expr: min by (service) (winemall_redis_up{service!="gateway"}) == 0
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: "{{ $labels.service }} cannot write to Redis; entries or claims get 503"
+          runbook_url: docs/runbook.md#redis-is-lost
       - alert: LimitsWithoutRedis
         expr: sum(increase(winemall_limits_local_total[1m])) > 0
         for: 1m

@@ -19,11 +19,11 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
-      <artifactId>service-starter</artifactId>
+      <artifactId>redis</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-data-redis</artifactId>
+      <groupId>com.winemall</groupId>
+      <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>

@@ -10,6 +10,12 @@ spring:
   web.resources.add-mappings: false
   # Settings are not refreshed at run time; a registry that can be takes a lock for each request.
   autoconfigure.exclude: io.github.resilience4j.springboot.circuitbreaker.autoconfigure.CircuitBreakerRefreshScopedRegistryAutoConfiguration
+  data.redis:
+    host: 127.0.0.1
+    port: 16379
+    # These are for connecting and for the probe. A request waits only for winemall.limits.timeout.
+    connect-timeout: 1s
+    timeout: 2s
   jackson.default-property-inclusion: non_null
   cloud.gateway.server.webflux:
     route-filter-cache-enabled: true
@@ -140,7 +146,6 @@ winemall:
     webhook: 16
   tokens.keys: ${winemall.services.user-service.address}/.well-known/jwks.json
   limits:
-    redis: redis://${spring.data.redis.host:127.0.0.1}:${spring.data.redis.port:16379}
     ordinary:
       person: {rate: 20, burst: 60}
       address: {rate: 200, burst: 600}

@@ -1,5 +1,5 @@
-# Cases for `promtool test rules`, which AlertRulesTest runs. Each rule of deploy/monitoring/alerts.yaml and of the production
-# overlay's platform-alerts.yaml needs a moment at which it fires, and one at which it does not. Rules are evaluated every minute.
+# Cases for `promtool test rules`, which AlertRulesTest runs. Each rule of deploy/monitoring/alerts.yaml and of
+# examples/platform-alerts.yaml needs a moment at which it fires, and one at which it does not. Rules are evaluated every minute.
 #
 # "1x5" is the value 1 six times, and "0+2x3" is 0 2 4 6.
 tests:
@@ -183,6 +183,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: order-service, instance: a}
             exp_annotations: {summary: "4 threads of order-service wait for a database connection"}
+
+  - name: "RedisUnavailable: a failover passes, and an outage of one instance does not"
+    interval: 15s
+    input_series:
+      - {series: 'winemall_redis_up{service="order-service", instance="a"}', values: 1 0 0 1x4 0x12}
+      - {series: 'winemall_redis_up{service="order-service", instance="b"}', values: 1x20}
+    alert_rule_test:
+      - {alertname: RedisUnavailable, eval_time: 90s}
+      - alertname: RedisUnavailable
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: page, service: order-service}
+            exp_annotations: {summary: "order-service cannot write to Redis; entries or claims get 503"}
 
   - name: "LimitsWithoutRedis: requests are limited locally"
     interval: 15s

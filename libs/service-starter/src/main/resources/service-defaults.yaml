@@ -45,8 +45,6 @@ spring:
   # With JPA, this would turn an IllegalStateException of any @Repository class into a DataAccessException, which consumers
   # retry. JdbcClient and Spring Data's repositories translate their exceptions themselves.
   persistence.exceptiontranslation.enabled: false
-  # Redis has no repositories, so Spring Data need not search for any.
-  data.redis.repositories.enabled: false
   flyway:
     # The all-in-one program has a directory for each service.
     locations: ["classpath:db/starter", "classpath:${winemall.migrations-directory:db/migration}"]

@@ -6,7 +6,6 @@ import com.winemall.gateway.ratelimit.RateLimitSettings.Bucket;
 import com.winemall.gateway.ratelimit.RateLimitSettings.Limits;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -59,10 +58,6 @@ class TrustedProxiesTest {
     private static RateLimitSettings settings(String... trustedProxies) {
         var limits = new Limits(new Bucket(1, 1), new Bucket(1, 1));
         return new RateLimitSettings(
-                URI.create("redis://localhost"),
-                Duration.ofMillis(50),
-                limits,
-                limits,
-                List.of(trustedProxies));
+                Duration.ofMillis(50), limits, limits, List.of(trustedProxies));
     }
 }

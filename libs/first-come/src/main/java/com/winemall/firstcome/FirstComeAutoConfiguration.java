@@ -25,22 +25,19 @@ import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.PoolRepair;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.firstcome.upkeep.ReconcilerWorker;
+import com.winemall.redis.Redis;
+import com.winemall.redis.RedisConfiguration;
 import com.winemall.starter.ServiceAutoConfiguration;
 import com.winemall.starter.database.ServerClock;
-import io.lettuce.core.ClientOptions.DisconnectedBehavior;
-import io.lettuce.core.resource.Delay;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
+import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
-import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.data.redis.core.RedisCallback;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /// Provides pools to a service that has a [PoolOwner].
 @AutoConfiguration(
@@ -70,30 +67,28 @@ import org.springframework.data.redis.core.StringRedisTemplate;
     Pools.class,
     QueueGauge.class,
     ReconcilerWorker.class,
+    RedisConfiguration.class,
     Statistics.class,
     Watermarks.class
 })
 public class FirstComeAutoConfiguration {
 
-    private static final Duration RECONNECT_DELAY = Duration.ofMillis(500);
-
-    /// Pools open and close by the clock of Redis.
+    /// Pools open and close by the clock of Redis. In cluster mode, any one node answers.
     @Bean
-    ServerClock redisClock(StringRedisTemplate redis) {
-        RedisCallback<Long> millis = connection -> connection.serverCommands().time();
+    ServerClock redisClock(Redis redis) {
         return new ServerClock(
-                "Redis", () -> Instant.ofEpochMilli(Objects.requireNonNull(redis.execute(millis))));
+                "Redis",
+                () -> {
+                    var time = redis.call(it -> it.time());
+                    return Instant.ofEpochSecond(Long.parseLong(time.get(0)))
+                            .plus(Long.parseLong(time.get(1)), ChronoUnit.MICROS);
+                });
     }
 
-    /// A request fails at once while Redis is down.
+    /// This is a part of `/actuator/health`, but of neither probe: all instances lose Redis
+    /// together, and orders and payments do not need it.
     @Bean
-    LettuceClientOptionsBuilderCustomizer rejectCommandsWhileDisconnected() {
-        return options -> options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
-    }
-
-    /// By default, Lettuce may take 30 s to reconnect.
-    @Bean
-    ClientResourcesBuilderCustomizer reconnectFast() {
-        return resources -> resources.reconnectDelay(Delay.constant(RECONNECT_DELAY));
+    HealthIndicator redisHealthIndicator(Redis redis) {
+        return () -> (redis.isUp() ? Health.up() : Health.down()).build();
     }
 }

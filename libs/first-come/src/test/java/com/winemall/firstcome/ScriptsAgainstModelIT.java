@@ -15,6 +15,7 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.ScriptReply;
+import com.winemall.redis.Redis;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /// Random calls of the scripts and of a simple model must have the same results.
 @NeedsBackends
@@ -42,6 +42,7 @@ class ScriptsAgainstModelIT {
     private static final int CALLS = 200;
 
     private static LettuceConnectionFactory connections;
+    private static Redis redis;
     private static PoolScripts scripts;
 
     @BeforeAll
@@ -49,14 +50,17 @@ class ScriptsAgainstModelIT {
         connections = new LettuceConnectionFactory("127.0.0.1", Backends.get().redisPort());
         connections.afterPropertiesSet();
         connections.start();
+        redis = new Redis(connections);
+        redis.start();
         var settings =
                 new FirstComeSettings(
                         null, 500, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
-        scripts = new PoolScripts(new StringRedisTemplate(connections), UUID::randomUUID, settings);
+        scripts = new PoolScripts(redis, UUID::randomUUID, settings);
     }
 
     @AfterAll
     static void disconnect() {
+        redis.stop();
         connections.destroy();
     }
 

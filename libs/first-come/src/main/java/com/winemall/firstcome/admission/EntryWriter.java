@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -56,6 +55,7 @@ public class EntryWriter implements CommitOwner {
     /// The code of people who left the queue because there will be too few units for them.
     private static final String UNSERVED = "unserved";
 
+    private static final String STALE = "STALE";
     private static final String SOLD_OUT = "SOLD_OUT";
 
     private final Lots lots;
@@ -178,7 +178,7 @@ public class EntryWriter implements CommitOwner {
         var batch = new Batch(entries);
         entries.forEach(batch::decide);
         batch.store();
-        AfterCommit.run(() -> acknowledge(entries, batch.refusals.keySet()));
+        AfterCommit.run(() -> acknowledge(entries, batch.refusals));
         return requests.stream()
                 .map(request -> request.stream().map(batch::refusal).toList())
                 .toList();
@@ -186,12 +186,16 @@ public class EntryWriter implements CommitOwner {
 
     /// Removes the stored entries from their streams in Redis. If this fails, an instance takes
     /// them over later and finds that they are already stored.
-    private void acknowledge(List<Entry> entries, Set<String> refused) {
+    ///
+    /// Entries of an earlier epoch are left out. A former primary that still answers would
+    /// otherwise take them for stored, and confirm them to a repeated request.
+    private void acknowledge(List<Entry> entries, Map<Entry, String> refusals) {
         entries.stream()
+                .filter(entry -> !STALE.equals(refusals.get(entry)))
                 .collect(Collectors.groupingBy(Entry::poolId))
                 .forEach((poolId, ofPool) -> {
                     try {
-                        scripts.stored(poolId, ofPool, refused);
+                        scripts.stored(poolId, ofPool, refusals.keySet());
                     } catch (DataAccessException e) {
                         log.atWarn()
                                 .addKeyValue("pool", poolId)
@@ -216,7 +220,9 @@ public class EntryWriter implements CommitOwner {
         private final Map<Ticket, Long> positions = new HashMap<>();
         private final Map<Ticket, Entry.Changed> admitted = new HashMap<>();
         private final List<Entry.OfLot> changedLots = new ArrayList<>();
-        private final Map<String, String> refusals = new HashMap<>();
+
+        /// The id would not do as a key, because it is unique only within one pool and epoch.
+        private final Map<Entry, String> refusals = new HashMap<>();
 
         Batch(List<Entry> entries) {
             poolRows = pools.lock(entries.stream().map(Entry::poolId).distinct().toList());
@@ -233,7 +239,7 @@ public class EntryWriter implements CommitOwner {
         }
 
         Optional<String> refusal(Entry entry) {
-            return Optional.ofNullable(refusals.get(entry.id()));
+            return Optional.ofNullable(refusals.get(entry));
         }
 
         void decide(Entry entry) {
@@ -241,7 +247,7 @@ public class EntryWriter implements CommitOwner {
             if (pool == null || entry.epoch() != pool.epoch()) {
                 // The pool was rebuilt in Redis after this entry was decided, and the rebuilt pool
                 // does not include it.
-                refusals.put(entry.id(), "STALE");
+                refusals.put(entry, STALE);
                 return;
             }
             switch (entry) {
@@ -263,7 +269,7 @@ public class EntryWriter implements CommitOwner {
             var row = row(ticket);
             if (row != null && row.state() != AdmissionState.WAITING) {
                 if (row.state() == AdmissionState.REFUSED) {
-                    refusals.put(entry.id(), String.valueOf(row.code()));
+                    refusals.put(entry, String.valueOf(row.code()));
                 }
                 return;
             }
@@ -289,7 +295,7 @@ public class EntryWriter implements CommitOwner {
             if (pool.isOver()) {
                 change(admission, AdmissionState.LEFT, UNSERVED);
             } else if (live.containsKey(Person.of(admission))) {
-                refusals.put(entry.id(), "ALREADY_IN");
+                refusals.put(entry, "ALREADY_IN");
             } else {
                 positions.put(ticket, entry.position());
                 change(admission, AdmissionState.WAITING, null);
@@ -304,7 +310,7 @@ public class EntryWriter implements CommitOwner {
         }
 
         private void refuse(Entry.Changed entry, String reason) {
-            refusals.put(entry.id(), reason);
+            refusals.put(entry, reason);
             change(entry.admission(), AdmissionState.REFUSED, reason);
         }
 

@@ -13,9 +13,8 @@ import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.firstcome.pool.SecondCount;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.pool.Wave;
+import com.winemall.redis.Redis;
 import com.winemall.starter.FreshIds;
-import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisLoadingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,9 +42,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
-import org.springframework.data.redis.RedisConnectionFailureException;
-import org.springframework.data.redis.RedisSystemException;
-import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /// Runs the Lua scripts. Each script is one atomic decision about one pool.
@@ -63,14 +59,14 @@ public class PoolScripts {
 
     private static final Logger log = LoggerFactory.getLogger(PoolScripts.class);
 
-    private final StringRedisTemplate redis;
+    private final Redis redis;
 
     /// This instance's name in the consumer group of the streams.
     private final String writer;
 
     private final Duration takeoverDelay;
 
-    public PoolScripts(StringRedisTemplate redis, FreshIds ids, FirstComeSettings settings) {
+    public PoolScripts(Redis redis, FreshIds ids, FirstComeSettings settings) {
         this.redis = redis;
         this.writer = ids.next().toString();
         this.takeoverDelay = settings.takeoverDelay();
@@ -145,17 +141,16 @@ public class PoolScripts {
 
     /// Tells Redis that PostgreSQL has stored these entries.
     ///
-    /// @param refused the ids of the entries that PostgreSQL refused. Redis treats a refused
-    ///   admission as not stored until it has ended there, too, so it is never confirmed to a
-    ///   repeated request.
-    public void stored(UUID poolId, List<Entry> entries, Set<String> refused) {
+    /// @param refused the entries that PostgreSQL refused. Redis treats a refused admission as not
+    ///   stored until it has ended there, too, so it is never confirmed to a repeated request.
+    public void stored(UUID poolId, List<Entry> entries, Set<Entry> refused) {
         List<Object> arguments = new ArrayList<>();
         for (var entry : entries) {
             switch (entry) {
                 case Entry.Changed changed ->
                         arguments.addAll(
                                 List.of(
-                                        changed.units() > 0 && refused.contains(changed.id())
+                                        changed.units() > 0 && refused.contains(changed)
                                                 ? ""
                                                 : changed.admission().person(),
                                         changed.admission().ticket(),
@@ -251,14 +246,11 @@ public class PoolScripts {
 
     /// Returns the highest ticket and number that Redis has given; 0 if it does not have the pool.
     public LastGiven given(UUID poolId) {
-        var values =
-                redis.<String, String>opsForHash()
-                        .multiGet(
-                                PoolKeys.of(poolId.toString(), "pool"),
-                                List.of("tickets", "numbers"));
+        var key = PoolKeys.of(poolId.toString(), "pool");
+        var values = redis.call(it -> it.hmget(key, "tickets", "numbers"));
         return new LastGiven(
-                Long.parseLong(Objects.requireNonNullElse(values.get(0), "0")),
-                Long.parseLong(Objects.requireNonNullElse(values.get(1), "0")));
+                Long.parseLong(values.get(0).getValueOrElse("0")),
+                Long.parseLong(values.get(1).getValueOrElse("0")));
     }
 
     /// Reads the admissions that PostgreSQL has reported as stored, in chunks. Some come twice.
@@ -277,10 +269,7 @@ public class PoolScripts {
     }
 
     public List<Lot> undrawnLots(UUID poolId) {
-        return redis
-                .<String, String>opsForHash()
-                .values(PoolKeys.of(poolId.toString(), "lot-arrivals"))
-                .stream()
+        return redis.call(it -> it.hvals(PoolKeys.of(poolId.toString(), "lot-arrivals"))).stream()
                 .map(arrival -> Lot.of(poolId, Lot.State.UNDRAWN, arrival))
                 .toList();
     }
@@ -339,18 +328,16 @@ public class PoolScripts {
     }
 
     public void deleteCounts(UUID poolId, List<SecondCount> counts) {
-        redis.opsForHash()
-                .delete(
-                        PoolKeys.of(poolId.toString(), "seconds"),
-                        counts.stream().map(SecondCount::name).toArray());
+        var names = counts.stream().map(SecondCount::name).toArray(String[]::new);
+        redis.call(it -> it.hdel(PoolKeys.of(poolId.toString(), "seconds"), names));
     }
 
     public void delete(UUID poolId) {
-        redis.delete(PoolKeys.of(poolId.toString()));
+        redis.call(it -> it.del(PoolKeys.of(poolId.toString()).toArray(String[]::new)));
     }
 
     public void expire(UUID poolId, Duration after) {
-        PoolKeys.of(poolId.toString()).forEach(key -> redis.expire(key, after));
+        PoolKeys.of(poolId.toString()).forEach(key -> redis.call(it -> it.pexpire(key, after)));
     }
 
     private static Stream<Object> fields(AdmissionRow row) {
@@ -382,19 +369,8 @@ public class PoolScripts {
     }
 
     private List<?> execute(Script script, List<String> keys, Object... arguments) {
-        var texts = Arrays.stream(arguments).map(Object::toString).toArray();
-        try {
-            return Objects.requireNonNull((List<?>) redis.execute(script.lua, keys, texts));
-        } catch (RedisSystemException e) {
-            throw isScriptError(e)
-                    ? e
-                    : new RedisConnectionFailureException("Redis does not answer", e);
-        }
-    }
-
-    private static boolean isScriptError(RedisSystemException e) {
-        return e.getCause() instanceof RedisCommandExecutionException
-                && !(e.getCause() instanceof RedisLoadingException);
+        var texts = Arrays.stream(arguments).map(Object::toString).toArray(String[]::new);
+        return redis.run(script.lua, keys, texts);
     }
 
     private static String source(String name) {

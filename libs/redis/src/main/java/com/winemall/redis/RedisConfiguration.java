@@ -1,0 +1,38 @@
+package com.winemall.redis;
+
+import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/// Provides [Redis] to an application that imports this class. Spring Boot builds the client from
+/// the settings `spring.data.redis`.
+@Configuration(proxyBeanMethods = false)
+public class RedisConfiguration {
+
+    @Bean
+    Redis redis(LettuceConnectionFactory factory) {
+        return new Redis(factory);
+    }
+
+    /// [Redis] replaces a lost connection. Lettuce would send the unanswered commands again, and a
+    /// script could then run twice.
+    @Bean
+    LettuceClientOptionsBuilderCustomizer commandsAtMostOnce() {
+        return options ->
+                options.autoReconnect(false)
+                        .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
+    }
+
+    @Bean
+    MeterBinder redisGauge(Redis redis) {
+        return meters ->
+                Gauge.builder("winemall.redis.up", () -> redis.isUp() ? 1 : 0)
+                        .description(
+                                "whether every primary of Redis accepts this instance's writes")
+                        .register(meters);
+    }
+}

@@ -1,0 +1,94 @@
+package com.winemall.redis;
+
+import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.LettuceFutures;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisFuture;
+import io.lettuce.core.SetArgs;
+import io.lettuce.core.api.StatefulConnection;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.SlotHash;
+import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
+import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/// A connection to the servers that were primaries when it was opened.
+///
+/// @param probeKeys one key of each primary; none of them exists
+record RedisConnection(
+        StatefulConnection<String, String> lettuce,
+        RedisClusterAsyncCommands<String, String> commands,
+        List<String> probeKeys,
+        long openedNanos) {
+
+    private static final String PROBE_KEY = "probe:";
+
+    /// Finds the primaries anew: it resolves the address, asks the sentinels, or reads the topology
+    /// of the cluster.
+    static RedisConnection open(AbstractRedisClient client) {
+        if (client instanceof RedisClusterClient cluster) {
+            cluster.refreshPartitions();
+            var keys =
+                    cluster.getPartitions().stream()
+                            .filter(node -> !node.hasNoSlots())
+                            .map(RedisConnection::probeKeyOf)
+                            .toList();
+            if (keys.isEmpty()) {
+                throw new RedisException("no node of the cluster has slots");
+            }
+            var connection = cluster.connect();
+            return new RedisConnection(connection, connection.async(), keys, System.nanoTime());
+        }
+        var connection = ((RedisClient) client).connect();
+        return new RedisConnection(
+                connection, connection.async(), List.of(PROBE_KEY), System.nanoTime());
+    }
+
+    private static String probeKeyOf(RedisClusterNode node) {
+        return IntStream.iterate(0, i -> i + 1)
+                .mapToObj(i -> PROBE_KEY + i)
+                .filter(key -> node.hasSlot(SlotHash.getSlot(key)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Sends each primary a write that changes nothing. A replica would answer `PING`, but it
+    /// refuses this.
+    ///
+    /// @return empty if all of them have accepted it
+    Optional<RuntimeException> probe() {
+        try {
+            probeKeys.forEach(key -> await(commands.set(key, "", SetArgs.Builder.xx())));
+            return Optional.empty();
+        } catch (RedisException | CancellationException e) {
+            return Optional.of(e);
+        }
+    }
+
+    <T> T await(RedisFuture<T> reply) {
+        return LettuceFutures.awaitOrCancel(
+                reply, lettuce.getTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    boolean isOlderThan(Duration age) {
+        return System.nanoTime() - openedNanos > age.toNanos();
+    }
+
+    /// Closes the connection when the commands in progress have had their time.
+    void retire() {
+        lettuce.getResources()
+                .timer()
+                .newTimeout(
+                        _ -> {
+                            var _ = lettuce.closeAsync();
+                        },
+                        lettuce.getTimeout().toNanos(),
+                        TimeUnit.NANOSECONDS);
+    }
+}
