@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
 /// @param endpoint instead of the region's own: a VPC endpoint, or the simulator
-/// @param accessKey without it, credentials come from AWS's default chain: environment, profile,
-///   container or instance role
+/// @param accessKey without it, credentials come from AWS's default chain: environment, profile, or
+///   the role of the pod, container or instance
 /// @param configurationSet reports deliveries, bounces and complaints
 @Validated
 @ConfigurationProperties("winemall.mail.ses")
