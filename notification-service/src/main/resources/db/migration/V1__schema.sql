@@ -256,6 +256,14 @@ create table release_reminder (
 
 create index release_reminder_customer on release_reminder (customer_id);
 
+-- The releases that are about to open or are being paid. The shop is scaled by them.
+create table expected_rush (
+    release_id uuid        not null,
+    customers  bigint      not null, -- how many wanted to hear of the release
+    ends_at    timestamptz not null,
+    constraint expected_rush_pk primary key (release_id)
+);
+
 -- Module announcement
 
 -- What the merchant tells customers who have agreed to advertising. Its mails are rows of mail with

@@ -17,10 +17,12 @@ import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.reminder.ReminderTimer;
+import com.winemall.notification.reminder.RushGauges;
 import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
+import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.SchemaValidationException;
 import java.time.Duration;
@@ -98,6 +100,32 @@ class TellingCustomersIT {
     void the_entities_match_the_migrated_schema(@Autowired EntityManagerFactory entities)
             throws SchemaValidationException {
         entities.getSchemaManager().validate();
+    }
+
+    @Test
+    void the_rush_is_reported_from_before_the_reminders_until_after_the_payments(
+            @Autowired RushGauges gauges, @Autowired MeterRegistry meters) {
+        SHOP.sales.keySet().retainAll(List.of(release));
+        jdbc.sql("delete from expected_rush").update();
+        assertRush(gauges, meters, 0, 0);
+
+        opensIn(Duration.ofMinutes(29));
+        assertRush(gauges, meters, 1, 0);
+        askForReminder(customer());
+        subscribe(customer());
+        assertRush(gauges, meters, 1, 2);
+
+        opensIn(Duration.ofMinutes(-1));
+        assertRush(gauges, meters, 1, 2);
+        SHOP.isDown = true;
+        assertRush(gauges, meters, 1, 2);
+        SHOP.isDown = false;
+        SHOP.sales.remove(release);
+        timer.run();
+        assertRush(gauges, meters, 1, 2);
+
+        jdbc.sql("update expected_rush set ends_at = ends_at - interval '15 minutes'").update();
+        assertRush(gauges, meters, 0, 0);
     }
 
     @Test
@@ -400,6 +428,14 @@ class TellingCustomersIT {
                                 .path("subject")
                                 .asString())
                 .endsWith("새 와인");
+    }
+
+    private static void assertRush(
+            RushGauges gauges, MeterRegistry meters, double releases, double customers) {
+        gauges.forecast();
+        gauges.count();
+        assertThat(meters.get("winemall.rush.releases").gauge().value()).isEqualTo(releases);
+        assertThat(meters.get("winemall.rush.customers").gauge().value()).isEqualTo(customers);
     }
 
     private void opensIn(Duration time) {

@@ -12,6 +12,7 @@ import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,15 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
 
     /// How long after the opening a delayed reminder is still worth sending.
     static final Duration GRACE = Duration.ofMinutes(5);
+
+    /// How long before the first reminder the shop should grow. A new node takes minutes.
+    private static final Duration TIME_TO_GROW = Duration.ofMinutes(15);
+
+    /// With a longer time to pay, the later payments are no rush any more.
+    private static final Duration PAYING_MAX = Duration.ofHours(1);
+
+    /// After the time to pay, unpaid orders end and their units go to the queue.
+    private static final Duration AFTER_PAYING = Duration.ofMinutes(10);
 
     /// Returns the mails that should be waiting now, whether they are written or not.
     ///
@@ -109,6 +119,18 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                 new Addressee.Customer(customer.id()),
                 content,
                 new Mail.Schedule(now, opensAt.plus(GRACE)));
+    }
+
+    /// Returns when the rush of the present opening ends, or empty if no opening is near. A blocked
+    /// opening counts, because its units can arrive at the last moment.
+    Optional<Instant> rushUntil(Duration paymentWindow) {
+        var before = release.lottery().plus(LEAD).plus(timeToSend).plus(TIME_TO_GROW);
+        var after = Collections.min(List.of(paymentWindow, PAYING_MAX)).plus(AFTER_PAYING);
+        return release.openings().stream()
+                .filter(opening -> !now.isBefore(opening.at().minus(before)))
+                .map(opening -> opening.at().plus(after))
+                .filter(now::isBefore)
+                .max(Instant::compareTo);
     }
 
     static String causePrefix(SaleId release) {

@@ -40,6 +40,25 @@ class ReminderPlanTest {
     private static final List<Interested> BOTH = List.of(KIM, VIP);
 
     @Test
+    void each_opening_has_a_rush_from_before_its_lottery_until_after_its_payments() {
+        var release =
+                release(
+                        Duration.ofMinutes(10),
+                        new Opening(Grade.VIP, null, NOON, false),
+                        forAll(minutes(240)));
+        var toPay = Duration.ofMinutes(5);
+
+        assertThat(at(-41, release).rushUntil(toPay)).isEmpty();
+        assertThat(at(-40, release).rushUntil(toPay)).contains(minutes(15));
+        assertThat(at(14, release).rushUntil(toPay)).contains(minutes(15));
+        assertThat(at(15, release).rushUntil(toPay)).isEmpty();
+        assertThat(at(200, release).rushUntil(toPay)).contains(minutes(255));
+        assertThat(at(0, release).rushUntil(Duration.ofDays(1))).contains(minutes(70));
+        assertThat(new ReminderPlan(release, Duration.ofMinutes(12), minutes(-52)).rushUntil(toPay))
+                .contains(minutes(15));
+    }
+
+    @Test
     void a_reminder_is_due_from_a_quarter_of_an_hour_before_the_opening_until_shortly_after_it() {
         var release = release(forAll(NOON));
 

@@ -1,0 +1,115 @@
+package com.winemall.notification.reminder;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+
+import com.winemall.contracts.SaleId;
+import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.web.ProblemException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/// Tells an autoscaler of the releases that are about to open or are being paid. They are stored in
+/// `expected_rush`, so that all instances report the same, also while order-service is too busy to
+/// answer, and after a release has ended and its reminders are deleted.
+@Component
+public class RushGauges implements KeepsRows {
+
+    private static final Logger log = LoggerFactory.getLogger(RushGauges.class);
+
+    private final JdbcClient jdbc;
+    private final Reminders reminders;
+    private final Lookups lookups;
+    private final MailSettings mails;
+    private final CurrentSettings shop;
+    private final Clock clock;
+
+    private volatile Expected expected = new Expected(0, 0);
+
+    RushGauges(
+            JdbcClient jdbc,
+            Reminders reminders,
+            Lookups lookups,
+            MailSettings mails,
+            CurrentSettings shop,
+            Clock clock,
+            MeterRegistry meters) {
+        this.jdbc = jdbc;
+        this.reminders = reminders;
+        this.lookups = lookups;
+        this.mails = mails;
+        this.shop = shop;
+        this.clock = clock;
+        Gauge.builder("winemall.rush.releases", () -> expected.releases()).register(meters);
+        Gauge.builder("winemall.rush.customers", () -> expected.customers()).register(meters);
+    }
+
+    @Scheduled(initialDelay = 30, fixedDelay = 30, timeUnit = TimeUnit.SECONDS)
+    public void forecast() {
+        try {
+            lookups.currentReleases().stream().filter(it -> !it.over()).forEach(this::storeIfNear);
+        } catch (ProblemException _) {
+            // Lookups has logged the cause.
+            log.warn("coming releases not read; the last forecast stays in force");
+        }
+    }
+
+    @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
+    public synchronized void count() {
+        expected =
+                jdbc.sql(
+                                """
+                                select count(*) as releases, coalesce(sum(customers), 0) as customers
+                                from expected_rush
+                                where ends_at > ?
+                                """)
+                        .param(utc(clock.instant()))
+                        .query((row, _) ->
+                                new Expected(row.getLong("releases"), row.getLong("customers")))
+                        .single();
+    }
+
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("expected_rush", "ends_at < :before", Duration.ZERO));
+    }
+
+    private void storeIfNear(SaleLookup release) {
+        long customers = reminders.countInterested(release.id(), release.productId());
+        new ReminderPlan(release, mails.timeToSend(customers), clock.instant())
+                .rushUntil(shop.get().timesToPay().paymentWindow())
+                .ifPresent(end -> store(release.id(), customers, end));
+    }
+
+    /// The number of customers never falls, because restock notices end while the rush goes on.
+    private void store(SaleId release, long customers, Instant end) {
+        jdbc.sql(
+                        """
+                        insert into expected_rush as known (release_id, customers, ends_at)
+                        values (?, ?, ?)
+                        on conflict (release_id) do update
+                        set customers = greatest(known.customers, excluded.customers),
+                            ends_at = excluded.ends_at
+                        """)
+                .param(release.value())
+                .param(customers)
+                .param(utc(end))
+                .update();
+    }
+
+    private record Expected(long releases, long customers) {}
+}
