@@ -58,7 +58,8 @@ spring:
     # By default each of a client's metrics is also an MBean. Micrometer reads them without JMX.
     properties.metric.reporters: ""
     admin:
-      auto-create: true
+      # TopicCreation does this, and tries again after a failure.
+      auto-create: false
       operation-timeout: 5s
     producer:
       acks: all
@@ -90,6 +91,10 @@ spring:
         reconnect.backoff.max.ms: 1000
         # Also the interval at which the heartbeat thread checks for work.
         retry.backoff.ms: 500
+        # Consumers find added partitions within this time, before DelayedPartitioner uses them.
+        metadata.max.age.ms: 5000
+        # A broker would create the topic with its own numbers of partitions and replicas.
+        allow.auto.create.topics: false
   jackson:
     default-property-inclusion: non_null
     deserialization:

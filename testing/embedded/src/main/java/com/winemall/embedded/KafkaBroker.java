@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Consumer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
@@ -15,7 +16,8 @@ import org.apache.kafka.raft.DynamicVoters;
 /// A Kafka broker with its controller inside this JVM, listening on localhost.
 public final class KafkaBroker implements AutoCloseable {
 
-    private static final int NODE_ID = 1;
+    /// This node is also the controller.
+    private static final int FIRST_NODE = 1;
 
     private final KafkaRaftServer server;
     private final int port;
@@ -31,13 +33,17 @@ public final class KafkaBroker implements AutoCloseable {
     /// @param port port for clients
     /// @param controllerPort port between broker and controller
     public static KafkaBroker start(Path data, int port, int controllerPort) {
-        formatOnce(data, controllerPort);
-        var server =
-                new KafkaRaftServer(
-                        KafkaConfig.fromProps(properties(data, port, controllerPort), false),
-                        Time.SYSTEM);
+        return start(new Node(Uuid.randomUuid(), FIRST_NODE, data, port, controllerPort), _ -> {});
+    }
+
+    /// @param changes adapts the settings of a single broker
+    static KafkaBroker start(Node node, Consumer<Properties> changes) {
+        formatOnce(node);
+        var properties = properties(node);
+        changes.accept(properties);
+        var server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
         server.startup();
-        return new KafkaBroker(server, port);
+        return new KafkaBroker(server, node.port());
     }
 
     public String bootstrapServers() {
@@ -55,47 +61,54 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     /// Kafka refuses to format a directory a second time.
-    private static void formatOnce(Path data, int controllerPort) {
+    private static void formatOnce(Node node) {
+        var data = node.data();
         if (Files.exists(data.resolve("meta.properties"))) {
             return;
         }
-        var voter = NODE_ID + "@127.0.0.1:" + controllerPort + ":" + Uuid.randomUuid();
+        var formatter =
+                new Formatter()
+                        .setPrintStream(new PrintStream(PrintStream.nullOutputStream()))
+                        .setNodeId(node.id())
+                        .setClusterId(node.cluster().toString())
+                        .setControllerListenerName("CONTROLLER")
+                        .setHasDynamicQuorum(true)
+                        .setMetadataLogDirectory(data.toString())
+                        .addDirectory(data.toString());
+        if (node.isController()) {
+            var voter = node.id() + "@127.0.0.1:" + node.controllerPort() + ":" + Uuid.randomUuid();
+            formatter.setInitialControllers(DynamicVoters.parse(voter));
+        }
         try {
-            new Formatter()
-                    .setPrintStream(new PrintStream(PrintStream.nullOutputStream()))
-                    .setNodeId(NODE_ID)
-                    .setClusterId(Uuid.randomUuid().toString())
-                    .setControllerListenerName("CONTROLLER")
-                    .setHasDynamicQuorum(true)
-                    .setInitialControllers(DynamicVoters.parse(voter))
-                    .setMetadataLogDirectory(data.toString())
-                    .addDirectory(data.toString())
-                    .run();
+            formatter.run();
         } catch (Exception e) {
             throw new IllegalStateException("Kafka's log directory not formatted: " + data, e);
         }
     }
 
-    private static Properties properties(Path data, int port, int controllerPort) {
+    private static Properties properties(Node node) {
+        var clients = "CLIENTS://127.0.0.1:" + node.port();
+        var controller = "127.0.0.1:" + node.controllerPort();
         var properties = new Properties();
         properties.putAll(
                 Map.ofEntries(
-                        Map.entry("process.roles", "broker,controller"),
-                        Map.entry("node.id", Integer.toString(NODE_ID)),
                         Map.entry(
-                                "controller.quorum.bootstrap.servers",
-                                "127.0.0.1:" + controllerPort),
+                                "process.roles",
+                                node.isController() ? "broker,controller" : "broker"),
+                        Map.entry("node.id", Integer.toString(node.id())),
+                        Map.entry("controller.quorum.bootstrap.servers", controller),
                         Map.entry("controller.listener.names", "CONTROLLER"),
                         Map.entry(
                                 "listeners",
-                                "CLIENTS://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d"
-                                        .formatted(port, controllerPort)),
-                        Map.entry("advertised.listeners", "CLIENTS://127.0.0.1:" + port),
+                                node.isController()
+                                        ? clients + ",CONTROLLER://" + controller
+                                        : clients),
+                        Map.entry("advertised.listeners", clients),
                         Map.entry("inter.broker.listener.name", "CLIENTS"),
                         Map.entry(
                                 "listener.security.protocol.map",
                                 "CLIENTS:PLAINTEXT,CONTROLLER:PLAINTEXT"),
-                        Map.entry("log.dirs", data.toString()),
+                        Map.entry("log.dirs", node.data().toString()),
                         Map.entry("auto.create.topics.enable", "false"),
                         Map.entry("offsets.topic.replication.factor", "1"),
                         Map.entry("offsets.topic.num.partitions", "4"),
@@ -111,5 +124,12 @@ public final class KafkaBroker implements AutoCloseable {
                         Map.entry("log.cleaner.dedupe.buffer.size", "8388608"),
                         Map.entry("log.retention.hours", "168")));
         return properties;
+    }
+
+    record Node(Uuid cluster, int id, Path data, int port, int controllerPort) {
+
+        boolean isController() {
+            return id == FIRST_NODE;
+        }
     }
 }

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.RetriableException;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.kafka.core.KafkaOperations;
 
 /// Sends messages and waits for the confirmation of all in-sync replicas.
@@ -21,6 +20,11 @@ public final class MessagePublisher {
     private final MessageCodec codec;
     private final MessageTracing tracing;
     private final Clock clock;
+
+    /// Counts the replaced producers, so that senders which fail together replace only one.
+    private final AtomicInteger generation = new AtomicInteger();
+
+    private volatile boolean wasAnyConfirmed;
 
     public MessagePublisher(
             KafkaOperations<String, byte[]> kafka,
@@ -55,6 +59,7 @@ public final class MessagePublisher {
     ///
     /// @return for each record, in the same order, the failure, or empty if it is confirmed
     public List<Optional<Throwable>> sendEach(List<ProducerRecord<String, byte[]>> records) {
+        int usedGeneration = generation.get();
         List<CompletableFuture<?>> confirmations = new ArrayList<>(records.size());
         List<Span> spans = new ArrayList<>(records.size());
         Map<String, Throwable> unreachable = new HashMap<>();
@@ -72,7 +77,21 @@ public final class MessagePublisher {
             failures.get(i).ifPresent(span::error);
             span.end();
         }
+        if (!wasAnyConfirmed && !records.isEmpty()) {
+            keepOrReplaceProducer(usedGeneration, failures);
+        }
         return failures;
+    }
+
+    /// An idempotent producer asks for its id only once. If its login is refused at that moment, it
+    /// never recovers, and may report nothing but timeouts. So a producer is kept only once a
+    /// record is confirmed.
+    private void keepOrReplaceProducer(int usedGeneration, List<Optional<Throwable>> failures) {
+        if (failures.stream().anyMatch(Optional::isEmpty)) {
+            wasAnyConfirmed = true;
+        } else if (generation.compareAndSet(usedGeneration, usedGeneration + 1)) {
+            kafka.getProducerFactory().reset();
+        }
     }
 
     private List<Optional<Throwable>> confirmed(List<CompletableFuture<?>> confirmations) {
@@ -94,9 +113,12 @@ public final class MessagePublisher {
         try {
             return kafka.send(record);
         } catch (KafkaException | org.springframework.kafka.KafkaException e) {
-            if (NestedExceptionUtils.getMostSpecificCause(e) instanceof RetriableException) {
+            if (!MessagesNotSent.isPermanent(e)) {
                 unreachable.put(record.topic(), e);
             }
+            return CompletableFuture.failedFuture(e);
+        } catch (IllegalStateException e) {
+            // Another sender has just replaced the producer. This must not cause a dead letter.
             return CompletableFuture.failedFuture(e);
         }
     }

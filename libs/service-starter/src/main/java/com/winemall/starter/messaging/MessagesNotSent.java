@@ -1,6 +1,8 @@
 package com.winemall.starter.messaging;
 
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -15,7 +17,15 @@ public class MessagesNotSent extends RuntimeException {
 
     /// Whether the broker refused a message for good; otherwise it was an outage.
     boolean isPermanent() {
-        var reason = NestedExceptionUtils.getMostSpecificCause(this);
-        return reason instanceof ApiException && !(reason instanceof RetriableException);
+        return isPermanent(this);
+    }
+
+    /// A refused login or a missing permission is no fault of the message, so it is an outage.
+    static boolean isPermanent(Throwable failure) {
+        return switch (NestedExceptionUtils.getMostSpecificCause(failure)) {
+            case RetriableException _, AuthenticationException _, AuthorizationException _ -> false;
+            case ApiException _ -> true;
+            default -> false;
+        };
     }
 }

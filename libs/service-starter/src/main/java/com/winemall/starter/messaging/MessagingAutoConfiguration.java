@@ -4,18 +4,24 @@ import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.kafka.autoconfigure.DefaultKafkaProducerFactoryCustomizer;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.kafka.config.TopicBuilder;
+import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.KafkaAdmin.NewTopics;
 
 /// Runs a consumer for each [PollListener] bean.
@@ -23,6 +29,26 @@ import org.springframework.kafka.core.KafkaAdmin.NewTopics;
 @EnableConfigurationProperties(MessagingProperties.class)
 @Import({HandledOffsets.class, MessagePublisher.class, PollConsumers.class})
 public class MessagingAutoConfiguration {
+
+    @Bean
+    static BeanPostProcessor kafkaLogin(Environment environment) {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (bean instanceof KafkaProperties kafka) {
+                    KafkaLogin.of(environment).addTo(kafka);
+                }
+                return bean;
+            }
+        };
+    }
+
+    @Bean
+    DefaultKafkaProducerFactoryCustomizer delayedPartitioner() {
+        return factory ->
+                factory.updateConfigs(
+                        Map.of(ProducerConfig.PARTITIONER_CLASS_CONFIG, DelayedPartitioner.class));
+    }
 
     @Bean
     MessageCodec messageCodec(Environment environment) {
@@ -37,13 +63,14 @@ public class MessagingAutoConfiguration {
                 propagator.getIfAvailable(() -> Propagator.NOOP));
     }
 
-    /// Part of the liveness probe: a service whose consumer has ended has to be restarted.
+    /// Part of the liveness probe: a service whose consumer has ended, or cannot log in, has to be
+    /// restarted.
     @Bean
     HealthIndicator consumersHealthIndicator(PollConsumers consumers) {
         return consumers::health;
     }
 
-    /// Creates the dead-letter topics of this service, and all topics of the mall, because the
+    /// Declares the dead-letter topics of this service, and all topics of the mall, because the
     /// first service to start may write to any of them.
     @Bean
     @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)
@@ -53,6 +80,12 @@ public class MessagingAutoConfiguration {
                 Stream.concat(Topics.ALL.stream().map(Topic::name), deadLetters)
                         .map(name -> topic(name, properties))
                         .toArray(NewTopic[]::new));
+    }
+
+    @Bean
+    @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)
+    TopicCreation topicCreation(KafkaAdmin kafka) {
+        return new TopicCreation(kafka);
     }
 
     private static NewTopic topic(String name, MessagingProperties properties) {

@@ -19,18 +19,19 @@ import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
-import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Runs one consumer, on one thread, for every [PollListener] and [RecordListener] of the service.
 public final class PollConsumers implements SmartLifecycle {
 
     private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofMillis(250);
+    private static final Duration REFUSAL_RETRY_INTERVAL = Duration.ofSeconds(3);
 
     private final List<PollConsumer<?>> consumers;
     private final List<ConcurrentMessageListenerContainer<String, byte[]>> containers;
     private final ConsumerGroupLeaver groups;
     private final HandledOffsets handled;
+    private final RefusedLogins refusedLogins;
 
     /// @throws IllegalStateException if two consumers have the same name, and so the same group
     PollConsumers(
@@ -76,6 +77,7 @@ public final class PollConsumers implements SmartLifecycle {
                         .toList();
         this.groups = new ConsumerGroupLeaver(admin);
         this.handled = handled;
+        this.refusedLogins = new RefusedLogins(containers, clock);
     }
 
     /// Gives a dead letter to the consumer that could not handle it, in the caller's transaction.
@@ -127,7 +129,9 @@ public final class PollConsumers implements SmartLifecycle {
     }
 
     Health health() {
-        return health(containers);
+        return refusedLogins.haveLastedTooLong()
+                ? Health.down().withDetail("login", "refused").build()
+                : health(containers);
     }
 
     /// Down if a consumer has ended because of a fatal error.
@@ -152,6 +156,8 @@ public final class PollConsumers implements SmartLifecycle {
         settings.setGroupId(group);
         setOffsetCommits(settings, listener.pollMode());
         settings.setMessageListener(listener);
+        // Otherwise the consumer ends if its user or its permissions do not exist yet.
+        settings.setAuthExceptionRetryInterval(REFUSAL_RETRY_INTERVAL);
         settings.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(listener.name() + "."));
         settings.setIdleBetweenPolls(listener.pollMode().pause().toMillis());
         settings.getKafkaConsumerProperties()
@@ -168,7 +174,7 @@ public final class PollConsumers implements SmartLifecycle {
         container.setBeanName(group);
         // Otherwise Spring appends a number to the client id.
         container.setAlwaysClientIdSuffix(false);
-        container.setCommonErrorHandler(new DefaultErrorHandler(Outage.backOff()));
+        container.setCommonErrorHandler(new PollRetries());
         return container;
     }
 
