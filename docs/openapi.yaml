@@ -704,6 +704,28 @@ paths:
       summary: Get the result of the last audit
       tags:
       - ShopAudit
+  /api/audit/runs:
+    post:
+      operationId: shopAuditStart
+      parameters:
+      - in: query
+        name: onlyChanges
+        required: false
+        schema:
+          type: boolean
+          default: false
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Findings"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Start an audit in the background
+      tags:
+      - ShopAudit
   /api/auth/account-claims:
     post:
       operationId: claimAccountRequestClaimLink
@@ -10344,6 +10366,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Check"
+        percentDone:
+          type: integer
+          format: int32
         ranAt:
           type: string
           format: date-time
@@ -10748,6 +10773,7 @@ components:
           - PICKUP
           - ADDRESS_CHANGED
           - CONTENTS_CHANGED
+          - SHIPPING_STOPPED
         row:
           type: integer
           format: int32

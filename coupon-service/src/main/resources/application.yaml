@@ -4,8 +4,7 @@ spring:
   data.redis:
     host: 127.0.0.1
     port: 16379
-    # Also how long the claims of a rush wait for each other.
-    connect-timeout: 500ms
+    connect-timeout: 2s
     timeout: 2s
 server.port: 8084
 winemall:

@@ -3,8 +3,8 @@ spring:
   flyway.locations: ["classpath:db/starter", "classpath:db/first-come", "classpath:${winemall.migrations-directory:db/migration}"]
   data.redis:
     port: 16379
+    connect-timeout: 2s
     # While Redis is down, requests to events fail fast with 503.
-    connect-timeout: 500ms
     timeout: 1s
 server.port: 8083
 winemall:

@@ -72,6 +72,9 @@ export interface paths {
     "/api/audit/latest": {
         get: operations["shopAuditLatest"];
     };
+    "/api/audit/runs": {
+        post: operations["shopAuditStart"];
+    };
     "/api/auth/account-claims": {
         put: operations["claimAccountClaimAccount"];
         post: operations["claimAccountRequestClaimLink"];
@@ -1403,6 +1406,7 @@ export interface components {
         };
         Findings: {
             checks: components["schemas"]["Check"][];
+            percentDone?: number;
             ranAt?: string;
         };
         Forgotten: {
@@ -1514,7 +1518,7 @@ export interface components {
             order: string;
             orderId?: string;
             orderStatus?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
-            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED";
+            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED" | "SHIPPING_STOPPED";
             row: number;
             trackingNumber: string;
         };
@@ -3412,6 +3416,21 @@ export interface operations {
     shopAuditLatest: {
         responses: {
             200: {
+                content: {
+                    "application/json": components["schemas"]["Findings"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    shopAuditStart: {
+        parameters: {
+            query?: {
+                onlyChanges?: boolean;
+            };
+        };
+        responses: {
+            202: {
                 content: {
                     "application/json": components["schemas"]["Findings"];
                 };

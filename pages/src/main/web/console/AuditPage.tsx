@@ -1,12 +1,11 @@
-import { useState } from "preact/hooks";
 import { apiPath } from "../common/apiPath";
 import { Failure } from "../common/Failure";
 import { seconds, money } from "../common/format";
 import { localized } from "../common/language";
-import { get } from "../common/session";
+import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
-import type { Check, PaymentDifference } from "./api";
+import type { PaymentDifference } from "./api";
 import { Board, Table } from "./Board";
 import { FindingList } from "./FindingList";
 import { OrderLink } from "./order/OrdersPage";
@@ -26,12 +25,13 @@ const differenceColumns: Column<PaymentDifference>[] = [
 
 /** Lists the audit's rules with the values that were compared. Broken rules come first. */
 export function AuditPage() {
-  const latest = useLoaded("/api/audit/latest", () => 15_000);
-  const [own, setOwn] = useState<Check[]>();
-  const { isBusy, problem, run } = useAction();
-  const checks = (own ?? latest.data?.checks ?? []).toSorted(
-    (a, b) => Number(a.holds) - Number(b.holds),
+  const latest = useLoaded("/api/audit/latest", ({ percentDone }) =>
+    percentDone === undefined ? 15_000 : 1000,
   );
+  const percentDone = latest.data?.percentDone;
+  const { isBusy, problem, run } = useAction();
+  const isChecking = isBusy || percentDone !== undefined;
+  const checks = (latest.data?.checks ?? []).toSorted((a, b) => Number(a.holds) - Number(b.holds));
   const broken = checks.filter(({ holds }) => !holds).length;
   const title = latest.data
     ? broken
@@ -40,7 +40,8 @@ export function AuditPage() {
     : text.areas.audit;
   const check = (onlyChanges: boolean) =>
     run(async () => {
-      setOwn(await get(onlyChanges ? apiPath("/api/audit", { onlyChanges: true }) : "/api/audit"));
+      if (isChecking) return;
+      await call("POST", apiPath("/api/audit/runs", { onlyChanges }));
       await latest.reload();
     });
   return (
@@ -51,7 +52,7 @@ export function AuditPage() {
           <button
             class="button push"
             type="button"
-            aria-disabled={isBusy}
+            aria-disabled={isChecking}
             onClick={() => check(true)}
           >
             {text.checkChanges}
@@ -59,15 +60,21 @@ export function AuditPage() {
           <button
             class="button primary"
             type="button"
-            aria-disabled={isBusy}
+            aria-disabled={isChecking}
             onClick={() => check(false)}
           >
-            {isBusy ? text.checking : text.checkNow}
+            {isChecking ? text.checking : text.checkNow}
           </button>
         </>
       }
     >
       <Failure of={problem} />
+      {percentDone !== undefined && (
+        <div class="stack job-progress">
+          <progress aria-label={text.checking} value={percentDone} max={100} />
+          <span>{text.checkRuns({ percent: percentDone })}</span>
+        </div>
+      )}
       <FindingList checkedAt={latest.data?.ranAt} />
       <Section
         title={text.alwaysHolds}

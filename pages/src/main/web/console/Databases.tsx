@@ -88,6 +88,7 @@ export function DatabaseNotices() {
               </li>
             ))}
           </ul>
+          {rewinds.some(({ service }) => service in EFFECTS) && <p>{text.databases.shipping}</p>}
           <Runbook section="a-database-went-back-in-time" />
           <div class="row">
             <a href={paths.audit}>{text.databases.toAudit}</a>

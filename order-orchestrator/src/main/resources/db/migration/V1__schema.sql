@@ -103,13 +103,24 @@ create table lost_saga (
 
 -- The audit --------------------------------------------------------------------------------------
 
--- The last audit of the whole shop, and when the next one is due. The instance that moves due_at on
--- runs the audit; if that instance dies, the audit becomes due again.
+-- Each kind checks at least what those before it check, so greatest() joins two of them.
+create type audit_kind as enum ('SCHEDULED', 'CHANGES', 'EVERYTHING');
+
+-- The last audit of the whole shop, the one that runs, and the next one. The instance that has the
+-- lease runs the audit; if that instance dies, another one begins it again.
 create table shop_audit (
     id            boolean     not null default true,
-    due_at        timestamptz not null,
     ran_at        timestamptz, -- null before the first audit
     checked_until timestamptz, -- all earlier changes have been checked; if null, all is checked next
+
+    due_at        timestamptz not null, -- of the next scheduled audit
+    is_awaited    boolean     not null default false, -- by an operator, so no release postpones it
+    requested     audit_kind,  -- by an operator, and not begun yet
+
+    running       audit_kind,  -- begun, and not finished yet
+    lease         uuid,
+    leased_until  timestamptz not null default '-infinity', -- or the end of the last run
+    percent       integer     not null default 0,
 
     constraint shop_audit_pk primary key (id),
     constraint shop_audit_is_one_row check (id)

@@ -539,6 +539,15 @@ create table holiday_plan (
 
 insert into holiday_plan (message) values ('{}');
 
+-- The rewinds after which the whole shop was audited. No order leaves the shop while the last rewind
+-- of a database is missing here (ADR 68).
+create table audited_rewind (
+    service    text        not null,
+    noticed_at timestamptz not null,
+    audited_at timestamptz not null default now(),
+    constraint audited_rewind_pkey primary key (service, noticed_at)
+);
+
 -- Holidays that had begun when they were replaced or removed, with the time at which the shop really
 -- opened again.
 create table past_holiday (

@@ -40,7 +40,7 @@ export function ImportProgress({ job, isOwn, onStop }: Props) {
   const stored = job.created + job.changed;
   if (isRunning) {
     return (
-      <div class="stack import-progress">
+      <div class="stack job-progress">
         <progress aria-label={words.progress} value={stored} max={stored + job.waiting} />
         <div class="row">
           <span>{words.running({ stored, total: stored + job.waiting })}</span>

@@ -62,7 +62,7 @@ class TableOwnersTest {
                     "settings",
                     List.of("settings_change", "shop_picture"),
                     "shop",
-                    List.of("holiday_plan", "past_holiday"));
+                    List.of("holiday_plan", "past_holiday", "audited_rewind"));
 
     private static final Pattern STRING =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");

@@ -4,7 +4,7 @@ import java.time.ZoneId;
 
 /// One version of everything that the merchant decides (ADR 61). Get it from [CurrentSettings].
 ///
-/// @param version grows by one with each saved change; 0 for the [InitialSettings]
+/// @param version rises with each saved change; 0 for the [InitialSettings]
 public record ShopSettings(
         long version,
         Opening opening,

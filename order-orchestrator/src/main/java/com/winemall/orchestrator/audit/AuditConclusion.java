@@ -3,10 +3,12 @@ package com.winemall.orchestrator.audit;
 import com.winemall.audit.Check;
 import com.winemall.audit.Comparison;
 import com.winemall.audit.order.DoubtsApi;
+import com.winemall.audit.order.NoticedRewind;
 import com.winemall.starter.calls.ServiceClients;
 import com.winemall.starter.calls.ShopService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -38,7 +40,7 @@ class AuditConclusion {
     }
 
     /// Adds this service's own checks, stores the findings and the result, and has order-service
-    /// hold the orders that are in doubt.
+    /// hold the orders that are in doubt. After a rewind, that lets the other orders leave again.
     ///
     /// @return the checks without the violations that operators have acknowledged
     List<Check> draw(Scope scope, List<Check> ofOthers, String authorization) {
@@ -46,9 +48,11 @@ class AuditConclusion {
         ownChecks.forEach(it -> checks.add(it.compare()));
         List<Check> judged = new ArrayList<>(findings.record(scope, checks));
         progress.advance(scope, checks);
+        Set<NoticedRewind> audited =
+                AuditProgress.nameAllOrdersInDoubt(checks) ? scope.rewinds() : Set.of();
         try {
             clients.withToken(DoubtsApi.class, ShopService.ORDERS, authorization)
-                    .replace(findings.doubts());
+                    .replace(findings.doubts(audited));
         } catch (RestClientException e) {
             log.atWarn()
                     .setCause(e)

@@ -12,6 +12,7 @@ import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
 import com.winemall.audit.order.Doubts;
+import com.winemall.audit.order.NoticedRewind;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.FreshIds;
 import java.sql.ResultSet;
@@ -134,7 +135,7 @@ class AuditFindings {
         return jdbc.sql(SELECT + "and resolved_at is null").query(AuditFindings::read).list();
     }
 
-    Doubts doubts() {
+    Doubts doubts(Set<NoticedRewind> audited) {
         var unresolved = unresolved();
         return new Doubts(
                 orders(unresolved, Finding::holdsOrder),
@@ -142,7 +143,8 @@ class AuditFindings {
                         unresolved,
                         it ->
                                 it.ruleId() == AuditRule.PAYMENT_MATCHES_PROVIDER
-                                        && it.status() == Finding.Status.ACKNOWLEDGED));
+                                        && it.status() == Finding.Status.ACKNOWLEDGED),
+                audited);
     }
 
     private static Set<OrderId> orders(List<Finding> findings, Predicate<Finding> which) {

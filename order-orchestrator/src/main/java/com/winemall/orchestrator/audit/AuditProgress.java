@@ -3,11 +3,14 @@ package com.winemall.orchestrator.audit;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.audit.Check;
+import com.winemall.audit.SubjectKind;
+import com.winemall.audit.order.NoticedRewind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -31,7 +34,11 @@ class AuditProgress {
     }
 
     Scope everything() {
-        return new Scope.Everything(clock.instant(), findings.unresolved());
+        return everythingAfter(Set.of());
+    }
+
+    Scope everythingAfter(Set<NoticedRewind> rewinds) {
+        return new Scope.Everything(clock.instant(), findings.unresolved(), rewinds);
     }
 
     /// What has changed since the last run, and what the open findings name. If that cannot be
@@ -62,13 +69,26 @@ class AuditProgress {
     void advance(Scope scope, List<Check> checks) {
         if (checks.stream().anyMatch(AuditProgress::leavesViolationsOut)) {
             jdbc.sql("update shop_audit set checked_until = null").update();
-        } else if (checks.stream().allMatch(check -> check.holds() || check.offenders() != null)) {
+        } else if (checks.stream().allMatch(AuditProgress::hasRun)) {
             jdbc.sql(
                             "update shop_audit set checked_until = :until where :all or checked_until is not null")
                     .param("until", scope.startedAt().atOffset(ZoneOffset.UTC))
                     .param("all", scope instanceof Scope.Everything)
                     .update();
         }
+    }
+
+    /// Whether these checks name every order that has to be put on hold.
+    static boolean nameAllOrdersInDoubt(List<Check> checks) {
+        return checks.stream()
+                .filter(it ->
+                        it.ruleId().holdsOrder()
+                                || it.ruleId().subjectKind() == SubjectKind.SERVICE)
+                .allMatch(it -> hasRun(it) && !leavesViolationsOut(it));
+    }
+
+    private static boolean hasRun(Check check) {
+        return check.holds() || check.offenders() != null;
     }
 
     private static boolean leavesViolationsOut(Check check) {

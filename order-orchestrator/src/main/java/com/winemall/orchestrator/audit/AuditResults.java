@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -28,42 +27,13 @@ class AuditResults {
         this.jdbc = jdbc;
     }
 
-    /// Claims the audit that is due. When the lease has expired, another instance may claim it.
-    ///
-    /// @return the end of the lease; empty if no audit is due
-    Optional<OffsetDateTime> claim(Duration lease) {
-        return jdbc.sql(
-                        """
-                        update shop_audit
-                        set due_at = clock_timestamp() + :lease * interval '1 millisecond'
-                        where due_at <= clock_timestamp()
-                        returning due_at
-                        """)
-                .param("lease", lease.toMillis())
-                .query(OffsetDateTime.class)
-                .optional();
-    }
-
-    /// Schedules the next audit, unless another instance has claimed the expired lease or [#save]
-    /// has scheduled a recheck.
-    void scheduleNext(OffsetDateTime leaseEnd, Duration delay) {
-        jdbc.sql(
-                        """
-                        update shop_audit
-                        set due_at = clock_timestamp() + :wait * interval '1 millisecond'
-                        where due_at = :until
-                        """)
-                .param("wait", delay.toMillis())
-                .param("until", leaseEnd)
-                .update();
-    }
-
-    /// Makes the next audit due after this time at the latest.
+    /// Makes the next audit due after this time at the latest, even while a release starts.
     void scheduleWithin(Duration delay) {
         jdbc.sql(
                         """
                         update shop_audit
-                        set due_at = least(due_at, clock_timestamp() + :wait * interval '1 millisecond')
+                        set is_awaited = true,
+                            due_at = least(due_at, clock_timestamp() + :wait * interval '1 millisecond')
                         """)
                 .param("wait", delay.toMillis())
                 .update();
@@ -109,6 +79,12 @@ class AuditResults {
 
     @Transactional(readOnly = true)
     Findings latest() {
+        // This is read first, so that an answer without a run has the result of that run.
+        var percent =
+                jdbc.sql(
+                                "select percent from shop_audit where running is not null or requested is not null")
+                        .query(Integer.class)
+                        .optional();
         var ranAt =
                 jdbc.sql("select ran_at from shop_audit where ran_at is not null")
                         .query(OffsetDateTime.class)
@@ -126,9 +102,11 @@ class AuditResults {
                                         row.getString("detail"),
                                         null))
                         .list();
-        return new Findings(ranAt.orElse(null), checks);
+        return new Findings(ranAt.orElse(null), checks, percent.orElse(null));
     }
 
     /// @param ranAt null if there was no audit yet
-    record Findings(@Nullable Instant ranAt, List<Check> checks) {}
+    /// @param percentDone how far the next audit is; null unless one runs in the background or is
+    ///   requested
+    record Findings(@Nullable Instant ranAt, List<Check> checks, @Nullable Integer percentDone) {}
 }

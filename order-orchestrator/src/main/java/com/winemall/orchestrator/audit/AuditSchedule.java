@@ -1,23 +1,27 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Check;
+import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// Audits what has changed regularly, on one instance at a time, and updates the metrics on all of
-/// them.
+/// Runs the audits in the background, on one instance at a time: the regular ones, those that
+/// operators request, and the one after a rewind (ADR 19). It updates the metrics on all instances.
 @Component
 class AuditSchedule {
 
     private static final Logger log = LoggerFactory.getLogger(AuditSchedule.class);
-    private static final Duration LEASE = Duration.ofMinutes(10);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
+    private final AuditJobs jobs;
+    private final TaskScheduler timers;
     private final ShopAudit audit;
     private final AuditProgress progress;
     private final AuditConclusion conclusion;
@@ -27,6 +31,8 @@ class AuditSchedule {
     private final AuditSettings.Schedule settings;
 
     AuditSchedule(
+            AuditJobs jobs,
+            TaskScheduler timers,
             ShopAudit audit,
             AuditProgress progress,
             AuditConclusion conclusion,
@@ -34,6 +40,8 @@ class AuditSchedule {
             AuditToken token,
             AuditMetrics metrics,
             AuditSettings settings) {
+        this.jobs = jobs;
+        this.timers = timers;
         this.audit = audit;
         this.progress = progress;
         this.conclusion = conclusion;
@@ -43,25 +51,51 @@ class AuditSchedule {
         this.settings = settings.schedule();
     }
 
-    @Scheduled(fixedRate = 5, timeUnit = TimeUnit.SECONDS)
+    /// Returns at once. The request is stored, so it outlasts this instance.
+    ///
+    /// @return false if this shop has no token for audits in the background
+    boolean request(AuditKind kind) {
+        if (!token.isAvailable()) {
+            return false;
+        }
+        jobs.request(kind);
+        var _ = timers.schedule(this::runIfDue, timers.getClock().instant());
+        return true;
+    }
+
+    @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
     void runIfDue() {
-        if (settings.isOn()) {
-            results.claim(LEASE).ifPresent(this::run);
+        if (token.isAvailable()) {
+            var timing = audit.timing();
+            jobs.claim(settings.isOn(), timing).ifPresent(job -> run(job, timing));
         }
         metrics.show(results.latest());
     }
 
-    private void run(OffsetDateTime leaseEnd) {
+    /// A run that fails is left unfinished, and so begins again when its lease has expired.
+    private void run(AuditJobs.Job job, AuditTiming timing) {
+        var percent = new AtomicInteger();
+        var renewals =
+                timers.scheduleWithFixedDelay(
+                        () -> jobs.renew(job, percent.get()), RENEWAL_INTERVAL);
         try {
-            var authorization = token.authorization();
-            var scope = progress.changes();
-            var checks =
-                    conclusion.draw(scope, audit.runScheduled(authorization, scope), authorization);
+            var authorization = token.renewing();
+            var scope =
+                    job.kind() == AuditKind.EVERYTHING
+                            ? progress.everythingAfter(timing.rewinds())
+                            : progress.changes();
+            var found = audit.runInBackground(authorization, scope, job.kind(), percent::set);
+            if (!jobs.renew(job, percent.get())) {
+                log.warn("audit discarded: its lease expired, and another run has taken over");
+                return;
+            }
+            var checks = conclusion.draw(scope, found, authorization.get());
             checks.stream().filter(check -> !check.holds()).forEach(AuditSchedule::log);
-            results.scheduleNext(leaseEnd, settings.interval());
+            jobs.finish(job, settings.interval());
         } catch (RestClientException e) {
             log.atWarn().setCause(e).log("audit skipped: no access token from user-service");
-            results.scheduleNext(leaseEnd, AuditResults.RECHECK_DELAY);
+        } finally {
+            renewals.cancel(false);
         }
     }
 

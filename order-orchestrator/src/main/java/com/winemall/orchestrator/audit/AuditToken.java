@@ -6,28 +6,38 @@ import com.winemall.starter.calls.ShopService;
 import com.winemall.starter.calls.api.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/// The access token for scheduled audits. It is only accepted for `/audit/**`.
+/// The access token for audits in the background. It is only accepted for `/audit/**`.
 @Component
 class AuditToken {
 
     private static final SecretSetting SETTING =
             new SecretSetting("winemall.auditor.secret", "this-auditor-is-for-the-local-mall-only");
 
+    /// Half of a token's lifetime.
+    private static final Duration RENEWAL_AGE = Duration.ofMinutes(5);
+
+    private final Clock clock;
     private final Settings settings;
     private final ServiceClients clients;
 
     /// @throws InvalidSetting if audits are scheduled and the secret is missing or too weak
     AuditToken(
+            Clock clock,
             Settings settings,
             AuditSettings audit,
             ServiceClients clients,
             Environment environment) {
+        this.clock = clock;
         if (audit.schedule().isOn()) {
             SETTING.require(settings.secret(), environment);
         }
@@ -35,10 +45,33 @@ class AuditToken {
         this.clients = clients;
     }
 
-    /// Asks user-service for a new token, as an `Authorization` header.
+    boolean isAvailable() {
+        var secret = settings.secret();
+        return secret != null && !secret.value().isBlank();
+    }
+
+    /// Returns the `Authorization` header for the thread of one audit, which may last longer than a
+    /// token.
     ///
-    /// @throws org.springframework.web.client.RestClientException if user-service gives none
-    String authorization() {
+    /// @throws org.springframework.web.client.RestClientException if user-service gives no token;
+    ///   the supplier throws it, too
+    Supplier<String> renewing() {
+        return new Supplier<>() {
+            private Instant issuedAt = clock.instant();
+            private String header = authorization();
+
+            @Override
+            public String get() {
+                if (clock.instant().isAfter(issuedAt.plus(RENEWAL_AGE))) {
+                    header = authorization();
+                    issuedAt = clock.instant();
+                }
+                return header;
+            }
+        };
+    }
+
+    private String authorization() {
         var credentials = new AuditorApi.Credentials(Objects.requireNonNull(settings.secret()));
         var token = clients.withServiceKey(AuditorApi.class, ShopService.USERS).token(credentials);
         return "Bearer " + token.accessToken().value();

@@ -35,17 +35,20 @@ final class CopyAudit {
         var grace = rule.id().grace();
         try {
             var suspects = differences(rule, selection);
+            boolean isStrict = scope.isStrictAbout(rule.id());
             suspects.removeIf(it ->
-                    it.hasChangedSince(
-                            now.minus(scope.knows(rule.id(), it.id()) ? grace : grace.plus(lag))));
+                    !isStrict
+                            && it.hasChangedSince(
+                                    now.minus(
+                                            scope.knows(rule.id(), it.id())
+                                                    ? grace
+                                                    : grace.plus(lag))));
             var again =
-                    Set.copyOf(
-                            differences(
-                                    rule,
-                                    Selection.of(suspects.stream().map(Difference::id).toList())));
+                    differences(rule, Selection.of(suspects.stream().map(Difference::id).toList()));
+            var first = Set.copyOf(suspects);
             var offenders =
-                    suspects.stream()
-                            .filter(again::contains)
+                    again.stream()
+                            .filter(it -> isStrict || first.contains(it))
                             .map(it -> new Violation(it.id(), it.describe(rule)))
                             .toList();
             return Check.of(rule.id(), offenders);

@@ -101,7 +101,7 @@ class CopyRepairs implements Repair {
     }
 
     private List<Difference> differences(CopyRule rule, Collection<UUID> ids, Request request) {
-        return new CopyAudit(new FactReader(clients, request.authorization()))
+        return new CopyAudit(new FactReader(clients, request::authorization))
                 .differences(rule, Selection.of(ids));
     }
 

@@ -4,6 +4,7 @@ import com.winemall.audit.AuditApi;
 import com.winemall.starter.calls.ServiceClients;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -12,9 +13,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class FactReader {
 
     private final ServiceClients clients;
-    private final String authorization;
+    private final Supplier<String> authorization;
 
-    FactReader(ServiceClients clients, String authorization) {
+    FactReader(ServiceClients clients, Supplier<String> authorization) {
         this.clients = clients;
         this.authorization = authorization;
     }
@@ -23,7 +24,7 @@ final class FactReader {
     ///
     /// @throws RestClientException if the service does not answer, or its rows are not of this type
     <T> List<T> page(FactList list, Selection selection, UUID after, Class<? extends T> type) {
-        var api = clients.withToken(AuditApi.class, list.service(), authorization);
+        var api = clients.withToken(AuditApi.class, list.service(), authorization.get());
         try {
             return selection.page(api, list.name(), after).stream()
                     .<T>map(row -> JsonMapper.shared().convertValue(row, type))

@@ -32,6 +32,11 @@ record Facts(UUID orderId, Map<Source, Fact> others, @Nullable SagaFact saga) {
         return (ToldCustomer) others.get(Source.MAILS);
     }
 
+    boolean isPaid() {
+        var order = order();
+        return order != null && order.isPaid();
+    }
+
     boolean areOlderThan(Instant moment) {
         return (saga == null || saga.since().isBefore(moment))
                 && others.values().stream().allMatch(fact -> fact.since().isBefore(moment));

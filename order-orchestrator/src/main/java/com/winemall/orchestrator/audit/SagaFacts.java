@@ -25,6 +25,14 @@ class SagaFacts {
         this.queries = queries;
     }
 
+    long count() {
+        return queries.run(jdbc ->
+                jdbc.sql(
+                                "select (select count(*) from saga) + (select count(*) from archived_saga)")
+                        .query(Long.class)
+                        .single());
+    }
+
     /// The orders whose sagas have changed.
     Set<UUID> changedSince(Instant since) {
         return queries.run(jdbc ->

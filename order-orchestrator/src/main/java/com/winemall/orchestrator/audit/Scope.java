@@ -1,6 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.AuditRule;
+import com.winemall.audit.order.NoticedRewind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -20,12 +21,27 @@ sealed interface Scope {
         return unresolved().stream().anyMatch(it -> it.subject().equals(id) && it.ruleId() == rule);
     }
 
-    /// Whether the run is sure to find this violation again if it is still there.
-    default boolean covers(Finding finding) {
-        return !(this instanceof Changes changes) || changes.suspects().contains(finding.subject());
+    /// The rewinds for which order-service keeps all orders in the shop until this run has ended.
+    default Set<NoticedRewind> rewinds() {
+        return Set.of();
     }
 
-    record Everything(Instant startedAt, List<Finding> unresolved) implements Scope {}
+    /// Whether a paid order that breaks this rule counts even if it has just changed. After a
+    /// rewind, an order would otherwise escape its hold because staff were packing it.
+    default boolean isStrictAbout(AuditRule rule) {
+        return rule.holdsOrder() && !rewinds().isEmpty();
+    }
+
+    /// Whether the run is sure to find this violation again if it is still there. It may have
+    /// passed the subject of a finding that another run has made meanwhile.
+    default boolean covers(Finding finding) {
+        return knows(finding.ruleId(), finding.subject())
+                && (!(this instanceof Changes changes)
+                        || changes.suspects().contains(finding.subject()));
+    }
+
+    record Everything(Instant startedAt, List<Finding> unresolved, Set<NoticedRewind> rewinds)
+            implements Scope {}
 
     /// @param suspects the subjects of the open findings, which need not have changed
     record Changes(Instant startedAt, Instant since, Set<UUID> suspects, List<Finding> unresolved)

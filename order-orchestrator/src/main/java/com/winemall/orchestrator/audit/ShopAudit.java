@@ -5,6 +5,8 @@ import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.IdList;
 import com.winemall.audit.Violation;
+import com.winemall.audit.order.AuditTimingApi;
+import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import com.winemall.starter.calls.ServiceClients;
 import com.winemall.starter.calls.ShopService;
 import java.time.Clock;
@@ -18,7 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
 /// Checks each service, and compares what the services know about each order.
@@ -34,6 +41,7 @@ class ShopAudit {
     /// lost. That has to be shorter than [AuditProgress#OVERLAP].
     private static final Duration LAG_TOLERATED = Duration.ofSeconds(170);
 
+    private static final Logger log = LoggerFactory.getLogger(ShopAudit.class);
     private static final int PAGE_SIZE = AuditApi.PAGE_SIZE_MAX;
     private static final int SECOND_READINGS_MAX = 1_000;
 
@@ -57,24 +65,47 @@ class ShopAudit {
         this.clock = clock;
     }
 
+    /// If order-service does not answer, no rewind counts as audited, and no audit is postponed.
+    AuditTiming timing() {
+        try {
+            return clients.withServiceKey(AuditTimingApi.class, ShopService.ORDERS).timing();
+        } catch (RestClientException e) {
+            if (e instanceof HttpClientErrorException) {
+                log.atWarn().setCause(e).log("order-service refused to name its rewinds");
+            } else {
+                // An outage has alerts of its own, and the audit reports it.
+                log.atDebug().setCause(e).log("rewinds not read from order-service");
+            }
+            return new AuditTiming(Set.of(), false);
+        }
+    }
+
     List<Check> run(String authorization, Scope scope) {
         return run(authorization, scope, PAGE_SIZE);
     }
 
-    List<Check> runScheduled(String authorization, Scope scope) {
-        return run(authorization, scope, PAGE_SIZE, LAG_TOLERATED);
+    List<Check> runInBackground(
+            Supplier<String> authorization, Scope scope, AuditKind kind, IntConsumer percentDone) {
+        var lag = kind == AuditKind.SCHEDULED ? LAG_TOLERATED : Duration.ZERO;
+        return run(authorization, scope, PAGE_SIZE, lag, percentDone);
     }
 
     List<Check> run(String authorization, Scope scope, int pageSize) {
-        return run(authorization, scope, pageSize, Duration.ZERO);
+        return run(() -> authorization, scope, pageSize, Duration.ZERO, _ -> {});
     }
 
-    private List<Check> run(String authorization, Scope scope, int pageSize, Duration lag) {
+    private List<Check> run(
+            Supplier<String> authorization,
+            Scope scope,
+            int pageSize,
+            Duration lag,
+            IntConsumer percentDone) {
+        var steps = new AuditSteps(SERVICES.size() + CopyRule.ALL.size() + 1, percentDone);
         List<Check> checks = new ArrayList<>();
         Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {
             try {
-                var api = clients.withToken(AuditApi.class, service, authorization);
+                var api = clients.withToken(AuditApi.class, service, authorization.get());
                 if (scope instanceof Scope.Changes(_, var since, var suspects, _)) {
                     changed.addAll(api.changes(since));
                     checks.addAll(api.checks(since, new IdList(suspects)));
@@ -84,6 +115,7 @@ class ShopAudit {
             } catch (RestClientException e) {
                 checks.add(unanswered(service, e));
             }
+            steps.stepDone();
         }
         var selection =
                 switch (scope) {
@@ -94,29 +126,42 @@ class ShopAudit {
                         yield Selection.of(changed);
                     }
                 };
+        steps.expectOrders(scope instanceof Scope.Everything ? sagas.count() : changed.size());
         var reader = new FactReader(clients, authorization);
-        checks.addAll(compare(reader, scope, selection, pageSize, lag));
+        checks.addAll(compare(reader, scope, selection, pageSize, lag, steps));
+        steps.allOrdersDone();
         var copies = new CopyAudit(reader);
         for (var rule : CopyRule.ALL) {
             checks.add(copies.check(rule, scope, selection, clock.instant(), lag));
+            steps.stepDone();
         }
         checks.add(new SaleAudit(reader, selection).check());
+        steps.stepDone();
 
         return checks;
     }
 
     private List<Check> compare(
-            FactReader reader, Scope scope, Selection selection, int pageSize, Duration lag) {
+            FactReader reader,
+            Scope scope,
+            Selection selection,
+            int pageSize,
+            Duration lag,
+            AuditSteps steps) {
         Map<Source, Cursor> cursors = new EnumMap<>(Source.class);
         for (var source : Source.values()) {
             cursors.put(source, new Cursor(after -> source.read(reader, selection, after)));
         }
-        var suspects = suspects(scope, cursors, pageSize, lag);
+        var suspects = suspects(scope, cursors, pageSize, lag, steps);
         return OrderRule.ALL.stream().map(rule -> check(rule, suspects, cursors, reader)).toList();
     }
 
     private List<Suspect> suspects(
-            Scope scope, Map<Source, Cursor> cursors, int pageSize, Duration lag) {
+            Scope scope,
+            Map<Source, Cursor> cursors,
+            int pageSize,
+            Duration lag,
+            AuditSteps steps) {
         var now = clock.instant();
         List<Suspect> suspects = new ArrayList<>();
         for (var batch = batch(cursors, pageSize);
@@ -127,13 +172,16 @@ class ShopAudit {
                     var grace = rule.id().grace();
                     var problem = rule.test().apply(facts, now.plus(grace));
                     var wait = rule.id() == AuditRule.OUTCOME_HAS_MAIL ? grace.plus(lag) : grace;
+                    boolean isStrict = scope.isStrictAbout(rule.id()) && facts.isPaid();
                     if (problem != null
-                            && (facts.areOlderThan(now.minus(wait))
+                            && (isStrict
+                                    || facts.areOlderThan(now.minus(wait))
                                     || scope.knows(rule.id(), facts.orderId()))) {
-                        suspects.add(new Suspect(rule, problem, facts));
+                        suspects.add(new Suspect(rule, problem, facts, isStrict));
                     }
                 }
             }
+            steps.ordersDone(batch.size());
         }
         return suspects;
     }
@@ -178,7 +226,7 @@ class ShopAudit {
             var offenders =
                     suspects.stream()
                             .limit(SECOND_READINGS_MAX)
-                            .filter(suspect -> isUnchanged(suspect, reader))
+                            .filter(suspect -> isConfirmed(suspect, reader))
                             .map(it -> new Violation(it.facts().orderId(), it.problem()))
                             .toList();
             int unread = Math.max(0, suspects.size() - SECOND_READINGS_MAX);
@@ -188,7 +236,7 @@ class ShopAudit {
         }
     }
 
-    private boolean isUnchanged(Suspect suspect, FactReader reader) {
+    private boolean isConfirmed(Suspect suspect, FactReader reader) {
         var id = suspect.facts().orderId();
         var needs = suspect.rule().needs();
         Map<Source, Fact> facts = new EnumMap<>(Source.class);
@@ -197,9 +245,10 @@ class ShopAudit {
                     .filter(fact -> fact.orderId().equals(id))
                     .forEach(fact -> facts.put(source, fact));
         }
-        return suspect.facts()
-                .only(needs)
-                .equals(new Facts(id, facts, sagas.of(List.of(id)).get(id)));
+        var again = new Facts(id, facts, sagas.of(List.of(id)).get(id));
+        return suspect.isStrict()
+                ? suspect.rule().test().apply(again, clock.instant()) != null
+                : suspect.facts().only(needs).equals(again);
     }
 
     /// Returns the preceding id, so that the page after it starts with the given id.
@@ -226,5 +275,6 @@ class ShopAudit {
         return "no answer: " + e.getClass().getSimpleName();
     }
 
-    private record Suspect(OrderRule rule, String problem, Facts facts) {}
+    /// @param isStrict see [Scope#isStrictAbout]
+    private record Suspect(OrderRule rule, String problem, Facts facts, boolean isStrict) {}
 }

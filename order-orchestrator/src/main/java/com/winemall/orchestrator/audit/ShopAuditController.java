@@ -2,28 +2,39 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Check;
 import com.winemall.orchestrator.audit.AuditResults.Findings;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class ShopAuditController {
 
+    private static final Problem NO_AUDITOR_SECRET =
+            new Problem("NO_AUDITOR_SECRET", 409, "Audits cannot run in the background");
+
+    private final AuditSchedule schedule;
     private final ShopAudit audit;
     private final AuditProgress progress;
     private final AuditConclusion conclusion;
     private final AuditResults results;
 
     ShopAuditController(
+            AuditSchedule schedule,
             ShopAudit audit,
             AuditProgress progress,
             AuditConclusion conclusion,
             AuditResults results) {
+        this.schedule = schedule;
         this.audit = audit;
         this.progress = progress;
         this.conclusion = conclusion;
@@ -38,8 +49,24 @@ class ShopAuditController {
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization,
             @RequestParam(defaultValue = "false") boolean onlyChanges) {
-        var scope = onlyChanges ? progress.changes() : progress.everything();
+        var scope =
+                onlyChanges
+                        ? progress.changes()
+                        : progress.everythingAfter(audit.timing().rewinds());
         return conclusion.draw(scope, audit.run(authorization, scope), authorization);
+    }
+
+    /// The audit runs in the background, so it may take longer than the gateway waits. [#latest]
+    /// has its progress, and then its result.
+    @Operation(summary = "Start an audit in the background")
+    @PostMapping("/api/audit/runs")
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    Findings start(@RequestParam(defaultValue = "false") boolean onlyChanges) {
+        if (!schedule.request(onlyChanges ? AuditKind.CHANGES : AuditKind.EVERYTHING)) {
+            throw new ProblemException(
+                    NO_AUDITOR_SECRET, "Set winemall.auditor.secret, or call GET /api/audit");
+        }
+        return results.latest();
     }
 
     /// The result of the last audit, scheduled or not.

@@ -34,7 +34,7 @@ class AlertsTest {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         var checks = OrderRule.ALL.stream().map(rule -> Check.of(rule.id(), List.of())).toList();
 
-        new AuditMetrics(registry, new TestClock(NOW)).show(new Findings(NOW, checks));
+        new AuditMetrics(registry, new TestClock(NOW)).show(new Findings(NOW, checks, null));
 
         assertThat(expression("AuditInvariantBroken"))
                 .isEqualTo("min by (rule) (winemall_audit_holds) == 0");
@@ -50,7 +50,9 @@ class AlertsTest {
         new AuditMetrics(registry, new TestClock(NOW))
                 .show(
                         new Findings(
-                                NOW, List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of()))));
+                                NOW,
+                                List.of(Check.of(AuditRule.HELD_MATCHES_HOLDS, List.of())),
+                                null));
         var headings =
                 Files.readString(RUNBOOK)
                         .lines()

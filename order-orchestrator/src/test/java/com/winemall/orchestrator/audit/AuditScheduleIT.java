@@ -3,9 +3,12 @@ package com.winemall.orchestrator.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
+import com.winemall.audit.order.AuditTimingApi.AuditTiming;
+import com.winemall.audit.order.NoticedRewind;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.settings.InvalidSetting;
@@ -14,10 +17,13 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Scheduled audits.
@@ -40,9 +47,13 @@ class AuditScheduleIT {
     private static final AuditRule OF_PRODUCTS = AuditRule.HELD_MATCHES_HOLDS;
     private static final Duration INTERVAL = Duration.ofMinutes(15);
     private static final Duration RECHECK = AuditResults.RECHECK_DELAY;
-    private static final Duration LEASE = Duration.ofMinutes(10);
+    private static final AuditTiming QUIET = new AuditTiming(Set.of(), false);
+    private static final NoticedRewind REWIND =
+            new NoticedRewind("order-service", Instant.parse("2026-03-05T04:00:00.123456Z"));
     private static final String SECRET = "a secret that is long enough for a test";
 
+    private final AuditJobs jobs;
+    private final TaskScheduler timers;
     private final TestClock clock;
     private final SagaFacts sagas;
     private final AuditResults results;
@@ -53,12 +64,16 @@ class AuditScheduleIT {
     private FakeServices services;
 
     AuditScheduleIT(
+            AuditJobs jobs,
+            TaskScheduler timers,
             TestClock clock,
             SagaFacts sagas,
             AuditResults results,
             AuditFindings findings,
             JdbcClient jdbc,
             @LocalServerPort int port) {
+        this.jobs = jobs;
+        this.timers = timers;
         this.clock = clock;
         this.sagas = sagas;
         this.results = results;
@@ -71,6 +86,8 @@ class AuditScheduleIT {
     void open() {
         services = new FakeServices();
         meters = new SimpleMeterRegistry();
+        jdbc.sql("delete from shop_audit").update();
+        jdbc.sql("insert into shop_audit (due_at) values (now())").update();
         results.save(List.of());
         isDue();
     }
@@ -139,12 +156,12 @@ class AuditScheduleIT {
 
     @Test
     void after_a_crash_the_audit_runs_when_the_lease_has_expired() {
-        assertThat(results.claim(LEASE)).isPresent();
+        assertThat(jobs.claim(true, QUIET)).isPresent();
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
         assertThat(services.secrets()).isEmpty();
-        isDue();
+        passes(AuditJobs.LEASE);
         schedule.runIfDue();
 
         assertThat(services.secrets()).hasSize(1);
@@ -152,11 +169,11 @@ class AuditScheduleIT {
 
     @Test
     void an_expired_lease_does_not_change_the_schedule() {
-        var late = results.claim(LEASE).orElseThrow();
-        isDue();
+        var late = jobs.claim(true, QUIET).orElseThrow();
+        passes(AuditJobs.LEASE);
         schedule(INTERVAL).runIfDue();
 
-        results.scheduleNext(late, Duration.ZERO);
+        jobs.finish(late, Duration.ZERO);
 
         assertThat(dueIn()).isGreaterThan(Duration.ofMinutes(14));
     }
@@ -169,7 +186,9 @@ class AuditScheduleIT {
         schedule(INTERVAL).runIfDue();
 
         assertThat(results.latest().checks()).isEmpty();
-        assertThat(dueIn()).isBetween(Duration.ZERO, RECHECK);
+        assertThat(jobs.claim(true, QUIET)).isEmpty();
+        passes(RECHECK);
+        assertThat(jobs.claim(true, QUIET)).isPresent();
     }
 
     @Test
@@ -230,12 +249,150 @@ class AuditScheduleIT {
         assertThat(token(Duration.ZERO, null)).isNotNull();
     }
 
+    @Test
+    void a_requested_audit_runs_in_the_background_and_keeps_its_lease_while_a_service_is_slow() {
+        var answer = new CompletableFuture<Boolean>();
+        services.beforeAnswer(_ -> answer.join());
+
+        try {
+            assertThat(schedule(Duration.ZERO).request(AuditKind.EVERYTHING)).isTrue();
+
+            await().untilAsserted(
+                            () -> assertThat(results.latest().percentDone()).isBetween(1, 99));
+            passes(AuditJobs.LEASE);
+            await().until(() ->
+                    jdbc.sql("select leased_until > now() from shop_audit")
+                            .query(Boolean.class)
+                            .single());
+            assertThat(jobs.claim(true, QUIET)).isEmpty();
+        } finally {
+            answer.complete(true);
+        }
+        await().until(() -> results.latest().percentDone() == null);
+        assertThat(results.latest().checks()).isNotEmpty();
+    }
+
+    @Test
+    void requests_share_one_run_and_outlast_the_instance_that_began_it() {
+        jobs.request(AuditKind.EVERYTHING);
+        jobs.request(AuditKind.CHANGES);
+        var killed = jobs.claim(false, QUIET).orElseThrow();
+
+        passes(AuditJobs.LEASE);
+        var next = jobs.claim(false, QUIET).orElseThrow();
+
+        assertThat(next.kind()).isEqualTo(AuditKind.EVERYTHING);
+        assertThat(jobs.renew(killed, 50)).isFalse();
+        jobs.finish(next, INTERVAL);
+        assertThat(jobs.claim(false, QUIET)).isEmpty();
+    }
+
+    @Test
+    void a_request_during_a_run_gets_the_next_one() {
+        var first = jobs.claim(true, QUIET).orElseThrow();
+
+        jobs.request(AuditKind.CHANGES);
+
+        assertThat(jobs.claim(true, QUIET)).isEmpty();
+        jobs.finish(first, INTERVAL);
+        assertThat(jobs.claim(true, QUIET)).map(AuditJobs.Job::kind).contains(AuditKind.CHANGES);
+    }
+
+    @Test
+    void a_run_that_has_lost_its_lease_stores_nothing() {
+        services.beforeAnswer(
+                _ -> jdbc.sql("update shop_audit set lease = gen_random_uuid()").update());
+
+        schedule(INTERVAL).runIfDue();
+
+        assertThat(services.authorizations()).isNotEmpty();
+        assertThat(results.latest().checks()).isEmpty();
+    }
+
+    @Test
+    void a_long_audit_gets_a_new_token_in_time() {
+        var authorization = token(INTERVAL, SECRET).renewing();
+
+        clock.advance(Duration.ofMinutes(6));
+
+        assertThat(List.of(authorization.get(), authorization.get())).containsOnly("Bearer good");
+        assertThat(services.secrets()).hasSize(2);
+    }
+
+    @Test
+    void a_rewind_starts_audits_until_one_has_checked_all_rules_that_hold_orders() {
+        services.says(new AuditTiming(Set.of(REWIND), true));
+        services.says("orders", Check.notRun(AuditRule.PAYMENT_MATCHES_PROVIDER, "no answer"));
+        var schedule = schedule(Duration.ZERO);
+
+        schedule.runIfDue();
+        schedule.runIfDue();
+        assertThat(services.secrets()).hasSize(1);
+        assertThat(services.audited()).isEmpty();
+        services.says("orders", Check.of(AuditRule.PAYMENT_MATCHES_PROVIDER, List.of()));
+        passes(RECHECK);
+        schedule.runIfDue();
+
+        assertThat(services.audited()).containsExactly(REWIND);
+    }
+
+    @Test
+    void an_audit_does_not_count_for_a_rewind_that_happens_while_it_runs() {
+        jobs.request(AuditKind.EVERYTHING);
+        services.beforeAnswer(_ -> services.says(new AuditTiming(Set.of(REWIND), false)));
+
+        schedule(INTERVAL).runIfDue();
+
+        assertThat(results.latest().checks()).isNotEmpty();
+        assertThat(services.audited()).isEmpty();
+    }
+
+    @Test
+    void a_release_postpones_the_regular_audit_for_a_while_but_none_that_an_operator_awaits() {
+        services.says(new AuditTiming(Set.of(), true));
+        var schedule = schedule(INTERVAL);
+
+        results.scheduleWithin(Duration.ZERO);
+        schedule.runIfDue();
+        assertThat(services.secrets()).hasSize(1);
+        isDue();
+        schedule.runIfDue();
+        assertThat(services.secrets()).hasSize(1);
+        passes(AuditJobs.POSTPONEMENT_MAX);
+        schedule.runIfDue();
+
+        assertThat(services.secrets()).hasSize(2);
+    }
+
+    @Test
+    void without_the_secret_a_request_is_refused_instead_of_waiting_for_ever() {
+        var admin = TestTokens.admin(new CustomerId(UUID.randomUUID()), clock.instant());
+
+        var answer =
+                http.post()
+                        .uri("/api/audit/runs")
+                        .header("Authorization", "Bearer " + admin)
+                        .exchange();
+
+        answer.expectBody().jsonPath("$.code").isEqualTo("NO_AUDITOR_SECRET");
+        assertThat(results.latest().percentDone()).isNull();
+    }
+
     // Helpers.
+
+    private void passes(Duration time) {
+        jdbc.sql(
+                        "update shop_audit set due_at = due_at - :time::interval, leased_until = leased_until - :time::interval")
+                .param("time", time.toString())
+                .update();
+    }
 
     private AuditSchedule schedule(Duration interval) {
         var settings = new AuditSettings(new AuditSettings.Schedule(interval));
         var progress = new AuditProgress(jdbc, findings, clock);
         return new AuditSchedule(
+                jobs,
+                timers,
                 new ShopAudit(services.clients(), sagas, clock),
                 progress,
                 new AuditConclusion(List.of(), findings, results, progress, services.clients()),
@@ -247,6 +404,7 @@ class AuditScheduleIT {
 
     private AuditToken token(Duration interval, @Nullable String secret) {
         return new AuditToken(
+                clock,
                 new AuditToken.Settings(secret == null ? null : new Secret(secret)),
                 new AuditSettings(new AuditSettings.Schedule(interval)),
                 services.clients(),

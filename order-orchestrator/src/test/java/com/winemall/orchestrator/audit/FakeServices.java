@@ -3,6 +3,9 @@ package com.winemall.orchestrator.audit;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.audit.Check;
+import com.winemall.audit.order.AuditTimingApi.AuditTiming;
+import com.winemall.audit.order.Doubts;
+import com.winemall.audit.order.NoticedRewind;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
@@ -41,7 +44,9 @@ final class FakeServices implements AutoCloseable {
     private final List<String> secrets = new CopyOnWriteArrayList<>();
     private final Set<String> authorizations = ConcurrentHashMap.newKeySet();
     private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
-    private Consumer<String> beforeAnswer = _ -> {};
+    private final List<NoticedRewind> audited = new CopyOnWriteArrayList<>();
+    private volatile AuditTiming timing = new AuditTiming(Set.of(), false);
+    private volatile Consumer<String> beforeAnswer = _ -> {};
 
     FakeServices() {
         try {
@@ -86,7 +91,16 @@ final class FakeServices implements AutoCloseable {
                                             "expiresIn",
                                             600)));
                 });
-        server.createContext("/orders/audit/findings", exchange -> answer(exchange, new byte[0]));
+        server.createContext(
+                "/orders/audit/findings",
+                exchange -> {
+                    audited.addAll(
+                            JSON.readValue(exchange.getRequestBody(), Doubts.class).audited());
+                    answer(exchange, new byte[0]);
+                });
+        server.createContext(
+                "/orders/lookups/audit-timing",
+                exchange -> answer(exchange, JSON.writeValueAsBytes(timing)));
         server.start();
     }
 
@@ -100,6 +114,15 @@ final class FakeServices implements AutoCloseable {
 
     void says(String service, Check check) {
         checks.put("/" + service, List.of(check));
+    }
+
+    void says(AuditTiming answer) {
+        timing = answer;
+    }
+
+    /// The rewinds that order-service was told are audited.
+    List<NoticedRewind> audited() {
+        return List.copyOf(audited);
     }
 
     void knows(OrderFact order) {

@@ -12,6 +12,7 @@ import com.winemall.test.TestTokens;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
 class FindingsIT {
 
     private static final AuditRule RULE = AuditRule.PAYMENT_MATCHES_PROVIDER;
-    private static final Scope EVERYTHING = new Scope.Everything(Instant.EPOCH, List.of());
 
     private final JdbcClient jdbc;
     private final AuditFindings findings;
@@ -84,15 +84,15 @@ class FindingsIT {
     void a_check_that_could_not_run_or_names_only_some_violations_resolves_nothing() {
         post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
 
-        findings.record(EVERYTHING, List.of(Check.notRun(RULE, "no answer")));
+        findings.record(everything(), List.of(Check.notRun(RULE, "no answer")));
         findings.record(
-                EVERYTHING,
+                everything(),
                 List.of(Check.of(RULE, List.of(new Violation(UUID.randomUUID(), "is wrong")), 2)));
 
         assertThat(finding().status()).isEqualTo(Finding.Status.ACKNOWLEDGED);
         assertThat(
                         findings.record(
-                                EVERYTHING,
+                                everything(),
                                 List.of(
                                         Check.of(
                                                 RULE, List.of(new Violation(old, "is wrong")), 2))))
@@ -113,13 +113,13 @@ class FindingsIT {
 
     @Test
     void an_order_is_held_until_its_finding_is_acknowledged() {
-        assertThat(findings.doubts().held()).contains(new OrderId(old));
-        assertThat(findings.doubts().accepted()).isEmpty();
+        assertThat(findings.doubts(Set.of()).held()).contains(new OrderId(old));
+        assertThat(findings.doubts(Set.of()).accepted()).isEmpty();
 
         post("/acknowledgement", Map.of("reason", "Counted by hand")).expectStatus().isOk();
 
-        assertThat(findings.doubts().held()).doesNotContain(new OrderId(old));
-        assertThat(findings.doubts().accepted()).containsExactly(new OrderId(old));
+        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
+        assertThat(findings.doubts(Set.of()).accepted()).containsExactly(new OrderId(old));
     }
 
     @ParameterizedTest
@@ -128,10 +128,11 @@ class FindingsIT {
         var order = UUID.randomUUID();
 
         findings.record(
-                EVERYTHING, List.of(Check.of(rule, List.of(new Violation(order, "has no mail")))));
+                everything(),
+                List.of(Check.of(rule, List.of(new Violation(order, "has no mail")))));
 
         assertThat(findings.unresolved()).extracting(Finding::subject).contains(order);
-        assertThat(findings.doubts().held()).doesNotContain(new OrderId(order));
+        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(order));
     }
 
     @Test
@@ -146,31 +147,48 @@ class FindingsIT {
                                 List.of(new Violation(old, mentioned + " has taken its money"))));
         sent.put("name", "the books agree").putObject("title").put("en", "the books agree");
 
-        findings.record(EVERYTHING, List.of(json.treeToValue(sent, Check.class)));
+        findings.record(everything(), List.of(json.treeToValue(sent, Check.class)));
 
         assertThat(finding().id()).isEqualTo(first);
-        assertThat(findings.doubts().held())
+        assertThat(findings.doubts(Set.of()).held())
                 .contains(new OrderId(old))
                 .doesNotContain(new OrderId(mentioned));
 
         audit();
 
-        assertThat(findings.doubts().held()).doesNotContain(new OrderId(old));
+        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
     }
 
     @Test
     void a_rule_that_was_removed_holds_no_order() {
         jdbc.sql("update audit_finding set rule = 'REMOVED' where subject = ?").param(old).update();
 
-        assertThat(findings.doubts().held()).doesNotContain(new OrderId(old));
+        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
         assertThat(findings.list(Finding.Status.OPEN, 0, 1_000))
                 .hasSize((int) findings.count(Finding.Status.OPEN))
                 .noneMatch(it -> it.subject().equals(old));
     }
 
+    @Test
+    void a_slow_audit_does_not_resolve_what_another_one_has_found_meanwhile() {
+        audit();
+        var slow = everything();
+        audit(new Violation(old, "has lost its refund"));
+
+        findings.record(slow, List.of(Check.of(RULE, List.of())));
+
+        assertThat(findings.doubts(Set.of()).held()).contains(new OrderId(old));
+        audit();
+        assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
+    }
+
+    private Scope everything() {
+        return new Scope.Everything(Instant.EPOCH, findings.unresolved(), Set.of());
+    }
+
     private Check audit(Violation... offenders) {
         return findings.record(
-                        EVERYTHING, List.of(Check.of(RULE, List.of(offenders), offenders.length)))
+                        everything(), List.of(Check.of(RULE, List.of(offenders), offenders.length)))
                 .getFirst();
     }
 

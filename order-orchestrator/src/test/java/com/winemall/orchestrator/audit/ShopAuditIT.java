@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
+import com.winemall.audit.order.NoticedRewind;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -273,9 +274,21 @@ class ShopAuditIT {
                 new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
 
         clock.advance(Duration.ofMinutes(1));
-        var early = shopAudit().runScheduled("Bearer of the auditor", progress.everything());
+        var early =
+                shopAudit()
+                        .runInBackground(
+                                () -> "Bearer of the auditor",
+                                progress.everything(),
+                                AuditKind.SCHEDULED,
+                                _ -> {});
         clock.advance(Duration.ofSeconds(121));
-        var late = shopAudit().runScheduled("Bearer of the auditor", progress.everything());
+        var late =
+                shopAudit()
+                        .runInBackground(
+                                () -> "Bearer of the auditor",
+                                progress.everything(),
+                                AuditKind.SCHEDULED,
+                                _ -> {});
 
         assertThat(find(early, OUTCOME_HAS_MAIL).holds()).isTrue();
         assertThat(find(early, copied).holds()).isTrue();
@@ -490,6 +503,31 @@ class ShopAuditIT {
                                 2)));
 
         assertThat(progress.changes()).isInstanceOf(Scope.Everything.class);
+    }
+
+    @Test
+    void after_a_rewind_a_paid_order_is_named_although_staff_keep_changing_it() {
+        var order = ended();
+        var id = order.orderId().value();
+        services.knows(
+                CopyRule.SHIPMENTS.copy(), new CopyAudit.Items(id, Set.of("SENT"), null, null));
+        services.beforeAnswer(_ -> {
+            clock.advance(Duration.ofMillis(1));
+            services.knows(orderIs(order, "PREPARING"));
+            services.knows(
+                    CopyRule.SHIPMENTS.original(),
+                    new CopyAudit.Items(id, Set.of("IN_SHOP"), null, clock.instant()));
+        });
+        var rewind = new NoticedRewind("order-service", clock.instant());
+
+        var usual = audit(5_000);
+        var strict =
+                shopAudit().run("Bearer of an operator", progress.everythingAfter(Set.of(rewind)));
+
+        for (var rule : List.of(AuditRule.ORDER_MATCHES_SAGA, AuditRule.SHIPMENT_IS_COPIED)) {
+            assertThat(find(usual, rule).holds()).isTrue();
+            assertThat(find(strict, rule).detail()).contains(id.toString());
+        }
     }
 
     // Helpers.

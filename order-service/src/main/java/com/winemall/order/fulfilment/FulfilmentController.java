@@ -274,6 +274,10 @@ class FulfilmentController {
                                         "The audit has found a fault in its records. An administrator has to repair or acknowledge the finding first";
                             },
                             Map.of("hold", hold));
+            case Outcome.ShippingStopped _ ->
+                    throw new ProblemException(
+                            OrderProblem.SHIPPING_STOPPED,
+                            "A database may have lost changes. Keep the order in the shop, and try again when the audit has run");
             case Outcome.TooCheap _ -> throw NewFulfilment.tooCheap();
             case Outcome.NotForPickup(var order) ->
                     throw new ProblemException(

@@ -193,6 +193,7 @@ class ShipmentImportController {
             case Outcome.Done _ -> Result.SHIPPED;
             case Outcome.WrongStatus _, Outcome.Refunded _ -> Result.WRONG_STATUS;
             case Outcome.OnHold _, Outcome.ReplacementNotPaidFor _ -> Result.ON_HOLD;
+            case Outcome.ShippingStopped _ -> Result.SHIPPING_STOPPED;
             case Outcome.NotForDelivery _ -> Result.PICKUP;
             case Outcome.AddressNotChecked _ -> Result.ADDRESS_CHANGED;
             case Outcome.BoxNotPacked _ -> Result.BOX_NOT_PACKED;
@@ -259,6 +260,8 @@ class ShipmentImportController {
         ON_HOLD,
         PICKUP,
         ADDRESS_CHANGED,
-        CONTENTS_CHANGED
+        CONTENTS_CHANGED,
+        /// No order leaves the shop until the audit after a rewind has run.
+        SHIPPING_STOPPED
     }
 }

@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Withdrawal;
+import com.winemall.order.shop.ShippingStop;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
@@ -41,6 +42,7 @@ public class OrderBatches {
 
     private static final Logger log = LoggerFactory.getLogger(OrderBatches.class);
 
+    private final ShippingStop shippingStop;
     private final Orders orders;
     private final OrderTable<PaymentExtension> extensions;
     private final OrderTable<Reduction> reductions;
@@ -56,6 +58,7 @@ public class OrderBatches {
     private final Clock clock;
 
     OrderBatches(
+            ShippingStop shippingStop,
             Orders orders,
             OrderTable<PaymentExtension> extensions,
             OrderTable<Reduction> reductions,
@@ -69,6 +72,7 @@ public class OrderBatches {
             ShopCalendar calendar,
             FreshIds ids,
             Clock clock) {
+        this.shippingStop = shippingStop;
         this.orders = orders;
         this.extensions = extensions;
         this.reductions = reductions;
@@ -150,7 +154,8 @@ public class OrderBatches {
                         orders::lockBoxes,
                         orders::replacementsOf,
                         orders::findAll,
-                        calendar::closedDays);
+                        calendar::closedDays,
+                        shippingStop::isInForce);
         return new OrderBatch(clock.instant(), settings.get(), ids::next, locked, sources);
     }
 

@@ -6,14 +6,17 @@ import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -32,20 +35,24 @@ class SaveSettingsHandler {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String NOTHING_SAVED = "{\"version\":0}";
 
+    private final Rewinds rewinds;
     private final SettingsCopy copy;
     private final SettingsHistory history;
     private final SettingsRules rules;
     private final Outbox outbox;
     private final TransactionOperations transaction;
     private final Clock clock;
+    private volatile @Nullable Instant handledRewind;
 
     SaveSettingsHandler(
+            Rewinds rewinds,
             SettingsCopy copy,
             SettingsHistory history,
             SettingsRules rules,
             Outbox outbox,
             TransactionOperations transaction,
             Clock clock) {
+        this.rewinds = rewinds;
         this.copy = copy;
         this.history = history;
         this.rules = rules;
@@ -70,7 +77,7 @@ class SaveSettingsHandler {
         history.lock();
         var stored = copy.stored().orElse(NOTHING_SAVED);
         var before = copy.read(stored);
-        long version = before.version() + 1;
+        long version = versionAfter(before.version());
         var document = withSection(stored, version, name, edit.apply(before));
         var after = copy.read(document);
 
@@ -101,10 +108,46 @@ class SaveSettingsHandler {
                 .log("shop settings changed");
     }
 
+    /// A version is at least the time in milliseconds. A counter would go back with the database,
+    /// and the copies would ignore the versions that it gave a second time.
+    private long versionAfter(long stored) {
+        return Math.max(clock.millis(), Math.max(stored, copy.get().version()) + 1);
+    }
+
+    /// The copies may have a change that this database has lost. The stored settings therefore get
+    /// a new version, which puts them in force everywhere.
+    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
+    void renewAfterRewind() {
+        var rewind = rewinds.lastNoticedAt().orElse(null);
+        if (rewind != null && !rewind.equals(handledRewind)) {
+            transaction.executeWithoutResult(_ -> renewIfOlderThan(rewind));
+            handledRewind = rewind;
+        }
+    }
+
+    private void renewIfOlderThan(Instant rewind) {
+        history.lock();
+        var stored = copy.stored().orElse(NOTHING_SAVED);
+        long lostAtMost = Math.max(rewind.toEpochMilli(), copy.get().version());
+        if (copy.read(stored).version() < lostAtMost) {
+            long version = versionAfter(lostAtMost);
+            var document = JSON.writeValueAsString(withVersion(stored, version));
+            copy.store(document);
+            publish(version, document);
+            log.atInfo()
+                    .addKeyValue("version", version)
+                    .log("shop settings published again after a rewind");
+        }
+    }
+
+    private static ObjectNode withVersion(String stored, long version) {
+        return ((ObjectNode) JSON.readTree(stored)).put("version", version);
+    }
+
     private static String withSection(
             String stored, long version, SectionName name, Section section) {
-        var document = (ObjectNode) JSON.readTree(stored);
-        document.put("version", version).set(name.field, JSON.valueToTree(section));
+        var document = withVersion(stored, version);
+        document.set(name.field, JSON.valueToTree(section));
         return JSON.writeValueAsString(document);
     }
 

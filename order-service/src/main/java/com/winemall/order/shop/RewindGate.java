@@ -1,11 +1,15 @@
 package com.winemall.order.shop;
 
+import com.winemall.audit.order.NoticedRewind;
 import com.winemall.starter.rewind.PublishedMarks;
+import com.winemall.starter.rewind.PublishedMarks.RewindState;
 import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
@@ -20,14 +24,16 @@ import org.springframework.stereotype.Component;
 public class RewindGate {
 
     private static final Logger log = LoggerFactory.getLogger(RewindGate.class);
+    private static final String ORDERS = "order-service";
     private static final String PRODUCTS = "product-service";
     private static final String SAGAS = "order-orchestrator";
     private static final String COUPONS = "coupon-service";
 
     private final Rewinds own;
     private final PublishedMarks published;
-    private final Map<String, Boolean> others = new ConcurrentHashMap<>();
+    private final Map<String, RewindState> others = new ConcurrentHashMap<>();
     private volatile boolean isFailing;
+    private volatile boolean hasReadOthers;
 
     RewindGate(Rewinds own, PublishedMarks published) {
         this.own = own;
@@ -58,7 +64,26 @@ public class RewindGate {
     }
 
     private boolean isRewound(String service) {
-        return others.getOrDefault(service, false);
+        var state = others.get(service);
+        return state != null && state.isOpen();
+    }
+
+    /// Returns whether [#lastRewinds] may lack one.
+    boolean mayHaveUnnoticedLoss() {
+        return !hasReadOthers || own.mayHaveUnnoticedLoss();
+    }
+
+    /// Returns the last rewind of each database that orders rely on, even if it is resolved. That
+    /// of this service is read from its database.
+    Set<NoticedRewind> lastRewinds() {
+        Set<NoticedRewind> last = new HashSet<>();
+        own.readLastNoticedAt().ifPresent(at -> last.add(new NoticedRewind(ORDERS, at)));
+        others.forEach((service, state) -> {
+            if (state.lastNoticedAt() != null) {
+                last.add(new NoticedRewind(service, state.lastNoticedAt()));
+            }
+        });
+        return last;
     }
 
     /// A service that has published nothing keeps its last state, so that an emptied Kafka does not
@@ -66,7 +91,8 @@ public class RewindGate {
     @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
     void readOthers() {
         try {
-            others.putAll(published.areRewound(List.of(PRODUCTS, SAGAS, COUPONS)));
+            others.putAll(published.rewindsOf(List.of(PRODUCTS, SAGAS, COUPONS)));
+            hasReadOthers = true;
             isFailing = false;
         } catch (KafkaException e) {
             if (!isFailing) {

@@ -13,6 +13,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.shop.RewindGate;
 import com.winemall.settings.Languages;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.test.TestTopic;
@@ -45,10 +46,12 @@ class SettingsIT {
 
     @AutoClose private final Shop shop;
 
+    private final RewindGate gate;
     private final SettingsCopy copy;
     private final JdbcClient jdbc;
 
-    SettingsIT(@LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+    SettingsIT(RewindGate gate, @LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+        this.gate = gate;
         this.shop = new Shop(port);
         this.copy = copy;
         this.jdbc = jdbc;
@@ -106,7 +109,37 @@ class SettingsIT {
         save("delivery", seen, costing(5_000)).assertProblem(409, "SETTINGS_CHANGED");
         save("delivery", seen, costing(copy.get().delivery().cost())).expect(200);
         save("vat", seen, "{\"percent\":5.5}").expect(200);
-        assertThat(copy.get().version()).isEqualTo(seen + 2);
+        assertThat(
+                        jdbc.sql("select version from settings_change order by version")
+                                .query(Long.class)
+                                .list())
+                .hasSize(2)
+                .allMatch(it -> it > seen)
+                .endsWith(copy.get().version());
+    }
+
+    @Test
+    void after_a_rewind_the_stored_settings_replace_a_lost_change_under_a_higher_version() {
+        long kept = save("delivery", costing(4_100)).number("/settings/version");
+        var document = copy.stored().orElseThrow();
+        long lost = save("delivery", costing(4_200)).number("/settings/version");
+        jdbc.sql("update shop_settings set version = ?, document = ?")
+                .params(kept, document)
+                .update();
+        jdbc.sql("delete from settings_change where version = ?").param(lost).update();
+
+        try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
+            jdbc.sql("select record_rewind()").query().singleRow();
+
+            var renewed = topic.await(it -> it.version() > lost);
+            assertThat(copy.read(renewed.document()).delivery().cost()).isEqualTo(4_100);
+            await().until(() -> copy.get().delivery().cost() == 4_100);
+            assertThat(save("delivery", costing(4_300)).number("/settings/version"))
+                    .isGreaterThan(renewed.version());
+        } finally {
+            jdbc.sql("delete from database_rewind").update();
+            await().until(() -> !gate.isSellingStopped());
+        }
     }
 
     @Test

@@ -6,26 +6,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.Topics;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.starter.database.ServerClock;
 import com.winemall.test.Backends;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
 
 @OrderServiceTest
 @Tag("slow")
@@ -34,12 +41,18 @@ class RewindGateIT {
     private static final String ORDER = linesOf(new OrderLine(BAROLO, 1));
 
     @AutoClose private final Shop shop;
+    private final ShippingStop stop;
     private final JdbcClient jdbc;
     private final RewindGate gate;
     private final List<ServerClock> clocks;
 
     RewindGateIT(
-            @LocalServerPort int port, JdbcClient jdbc, RewindGate gate, List<ServerClock> clocks) {
+            ShippingStop stop,
+            @LocalServerPort int port,
+            JdbcClient jdbc,
+            RewindGate gate,
+            List<ServerClock> clocks) {
+        this.stop = stop;
         this.shop = new Shop(port);
         this.jdbc = jdbc;
         this.gate = gate;
@@ -107,13 +120,112 @@ class RewindGateIT {
         }
     }
 
+    @Test
+    void no_order_leaves_from_the_moment_of_a_loss_until_an_audit_after_it() {
+        var order = shop.paid();
+        var file = ("order,number\n" + order + ",640012\n").getBytes(StandardCharsets.UTF_8);
+
+        jdbc.sql("delete from database_mark").update();
+
+        ship(order).assertProblem(409, "SHIPPING_STOPPED");
+        await().until(gate::isSellingStopped);
+        assertThat(timing().at("rewinds")).isEmpty();
+        jdbc.sql(
+                        "update database_rewind set noticed_at = now() - interval '1 minute', resolved_at = now(), resolved_by = 'Ada', reason = 'too early'")
+                .update();
+        var imported =
+                shop.admin
+                        .with("Content-Type", "application/octet-stream")
+                        .send(
+                                "POST",
+                                "/api/shipments/imports?carrier=CJ&titleRow=1&columns=order:1,trackingNumber:2",
+                                file);
+        assertThat(imported.expect(200).text("/rows/0/result")).isEqualTo("SHIPPING_STOPPED");
+
+        var beforeSecondLoss = timing();
+        jdbc.sql("update database_rewind set noticed_at = noticed_at + interval '1 second'")
+                .update();
+        finishAudit(beforeSecondLoss);
+        ship(order).assertProblem(409, "SHIPPING_STOPPED");
+        finishAudit(timing());
+        ship(order).expect(200);
+    }
+
+    @Test
+    void a_rewind_of_another_database_stops_parcels_even_if_it_is_resolved() throws Exception {
+        var order = shop.paid();
+
+        publish(
+                "product-service",
+                false,
+                Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MICROS));
+        await().until(stop::isInForce);
+        var early = ship(order);
+        finishAudit(timing());
+
+        early.assertProblem(409, "SHIPPING_STOPPED");
+        ship(order).expect(200);
+        publish("product-service", false);
+    }
+
+    @Test
+    void a_shipped_order_that_its_saga_cancels_is_a_finding() {
+        var order = shop.paid();
+        var before = Instant.now();
+        ship(order).expect(200);
+
+        shop.saga.cancel(order, CancelReason.CUSTOMER_REQUEST);
+
+        try {
+            await().untilAsserted(() ->
+                    assertThat(shop.brokenChecksSince(before))
+                            .anySatisfy(it ->
+                                    assertThat(it)
+                                            .contains(
+                                                    "ENDED_ORDER_HAS_NOT_LEFT",
+                                                    order
+                                                            + " is CANCELLED and was sent with Vine Post")));
+        } finally {
+            // Other tests expect the audit to hold.
+            shop.awaitRefunds(order, "REFUNDED");
+            jdbc.sql("update customer_order set carrier = null, parcels = null where id = :id")
+                    .param("id", order.value())
+                    .update();
+        }
+    }
+
+    private Answer ship(OrderId order) {
+        return shop.admin.post("/api/orders/" + order + "/shipment", Shop.PARCEL);
+    }
+
+    private Answer timing() {
+        return shop.visitor.asService().get("/lookups/audit-timing").expect(200);
+    }
+
+    private void finishAudit(Answer timingAtItsStart) {
+        shop.admin
+                .put(
+                        "/audit/findings",
+                        "{\"held\":[],\"accepted\":[],\"audited\":%s}"
+                                .formatted(timingAtItsStart.at("rewinds")))
+                .expect(204);
+    }
+
     private static void publish(String service, boolean isRewound) throws Exception {
+        publish(service, isRewound, null);
+    }
+
+    private static void publish(String service, boolean isRewound, @Nullable Instant lastRewindAt)
+            throws Exception {
         var mark =
                 """
-                {"database":"%1$s","rewound":%2$s,
+                {"database":"%1$s","rewound":%2$s,"lastRewindAt":%3$s,
                  "mark":{"instance":"%1$s","writer":"TIMER","number":1,"at":"2026-03-05T04:00:00Z"}}
                 """
-                        .formatted(UUID.randomUUID(), isRewound);
+                        .formatted(
+                                UUID.randomUUID(),
+                                isRewound,
+                                JsonMapper.shared().writeValueAsString(lastRewindAt));
         try (var admin = Admin.create(Map.of("bootstrap.servers", Backends.get().kafkaServers()))) {
             admin.alterConsumerGroupOffsets(
                             service + ".database",

@@ -829,7 +829,12 @@ class ConsoleIT {
         assertThat(shop.console.actions).hasSize(2);
         page.navigate(address + "/console/audit");
         button(page, "Check now").click();
+        assertThat(page.locator("progress")).hasAttribute("value", "40");
+        page.reload();
+        assertThat(page.getByText("40% checked")).isVisible();
+        shop.console.finishAudit();
         assertThat(page.getByText("1,203 in the ledger")).isVisible();
+        assertThat(page.locator("progress")).isHidden();
     }
 
     /// Opens a form by its title, fills it in and sends it.

@@ -79,6 +79,7 @@ final class FakeConsole {
         return RouterFunctions.route()
                 .GET("/api/orders/{id}/refunds", request -> json(refunds(request.path())))
                 .GET("/api/**", this::get)
+                .POST("/api/audit/runs", _ -> startAudit())
                 .POST("/api/databases/{service}/rewinds/{id}/resolution", this::resolveRewind)
                 .route(request -> request.path().startsWith("/api/"), this::act)
                 .build();
@@ -168,6 +169,22 @@ final class FakeConsole {
                     }
                     return ServerResponse.status(OpenApiCheck.statusOf(request)).bodyValue(answer);
                 });
+    }
+
+    private Mono<ServerResponse> startAudit() {
+        var running = Map.of("checks", List.of(), "percentDone", 40);
+        setResponse("/api/audit/latest", running);
+        return ServerResponse.accepted().bodyValue(running);
+    }
+
+    void finishAudit() {
+        setResponse(
+                "/api/audit/latest",
+                Map.of(
+                        "ranAt",
+                        Instant.now().toString(),
+                        "checks",
+                        answers.responses().get("/api/audit")));
     }
 
     private Mono<ServerResponse> resolveRewind(ServerRequest request) {

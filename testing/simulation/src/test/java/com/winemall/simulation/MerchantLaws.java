@@ -109,6 +109,11 @@ final class MerchantLaws {
 
     /// Is called when the box of an order was shipped or handed over.
     void boxLeft(OrderNotes notes) {
+        require(
+                !shop.orders.isShippingStopped,
+                DOUBT,
+                "%s has left the shop between a rewind and its audit.",
+                notes);
         require(notes.refundedWhenNamed == null, DOUBT, "%s has left the shop.", notes);
         require(
                 notes.box.equals(notes.kept),

@@ -66,6 +66,9 @@ final class SimulatedOrders implements SimulatedService {
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
 
+    /// As `ShippingStop`: true from a rewind until the first audit after it.
+    boolean isShippingStopped;
+
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
     private SimulatedService orchestrator;
     private SimulatedService stock;
@@ -296,7 +299,8 @@ final class SimulatedOrders implements SimulatedService {
                                                         && first.contains(it.replaces()))
                                         .toList(),
                         wanted -> wanted.stream().map(orders::get).toList(),
-                        this::closedDays);
+                        this::closedDays,
+                        () -> isShippingStopped);
         var batch =
                 new OrderBatch(
                         now(),

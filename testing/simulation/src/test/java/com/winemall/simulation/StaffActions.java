@@ -77,6 +77,8 @@ final class StaffActions {
                             4,
                             order -> order.hold() == FulfilmentHold.REVIEW,
                             StaffActions::endReview),
+                    new Action(
+                            "a database goes back", 2, in(PREPARING, READY), StaffActions::rewind),
                     new Action("the audit names an order", 1, PAID, StaffActions::putInDoubt),
                     new Action(
                             "acknowledge a finding",
@@ -272,6 +274,21 @@ final class StaffActions {
         if (turn.order().hold() != before) {
             turn.tell("The office ends the review of %s.", turn.notes());
         }
+    }
+
+    /// The cellar goes on with its work until the audit has run, which may name the order.
+    private static void rewind(Turn turn) {
+        turn.shop().orders.isShippingStopped = true;
+        turn.tell("A database goes back in time.");
+        pack(turn);
+        ship(turn);
+        makeReady(turn);
+        handOver(turn);
+        if (turn.chance(30) && PAID.test(turn.order())) {
+            putInDoubt(turn);
+        }
+        turn.shop().orders.isShippingStopped = false;
+        turn.tell("The first audit after the rewind ends.");
     }
 
     private static void putInDoubt(Turn turn) {

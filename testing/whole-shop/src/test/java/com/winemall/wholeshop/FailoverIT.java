@@ -58,6 +58,9 @@ class FailoverIT {
 
     @AfterEach
     void sellAgain() {
+        MallDatabases.run(
+                "orchestrator",
+                "update shop_audit set leased_until = now() where lease is null and leased_until > now()");
         operator.cleanUp();
     }
 
@@ -139,7 +142,8 @@ class FailoverIT {
         assertThat(enter(nextCustomer(), release).get("number").asInt()).isOne();
         // An audit right after the failover would hold the order before staff repeat its refund.
         MallDatabases.run(
-                "orchestrator", "update shop_audit set due_at = now() + interval '15 minutes'");
+                "orchestrator",
+                "update shop_audit set lease = null, leased_until = now() + interval '15 minutes'");
         var replica = replicaOf(MallDatabases.ALL);
         request(cancelled.customer, cancelled.path("/cancellation"), Map.of()).expect(200, 202);
         operator.post(refundedTwice.path("/refunds"), oneBottle);
@@ -257,6 +261,51 @@ class FailoverIT {
         assertNoDeadLetters(withOldSaga, withoutSaga, withoutStock, cancelled, lost);
     }
 
+    /// Only the payment provider still knows of the refund.
+    @Test
+    @Tag("replicated")
+    void a_promoted_standby_lacks_a_cancellation_and_its_order_never_leaves() throws IOException {
+        try (var standby = new Standby(MALL)) {
+            awaitConnections();
+            var wine = offers.wine("Standby", 5);
+            var cancelled = buy(wine, 1);
+            var other = buy(wine, 1);
+            standby.fallBehind();
+            cancel(cancelled);
+
+            standby.takeOver();
+
+            assertStaysUntilTheAuditHoldsIt(cancelled, other);
+            operator.repairAll();
+            assertEnded(cancelled, CANCELLED_MAIL);
+            assertOnHand(wine, 4);
+        }
+    }
+
+    @Test
+    void orders_loses_a_cancellation_and_a_change_of_the_settings() throws SQLException {
+        var wine = offers.wine("Lost cancellation", 5);
+        var cancelled = buy(wine, 1);
+        var other = buy(wine, 1);
+        var vat = operator.get("/api/settings").at("/settings/vat");
+        var replica = replicaOf(List.of("orders"));
+        long lostVersion = setVat(17);
+        cancel(cancelled);
+
+        replica.takeOver();
+
+        assertStaysUntilTheAuditHoldsIt(cancelled, other);
+        var settings = operator.get("/api/settings").get("settings");
+        assertThat(settings.path("vat")).isEqualTo(vat);
+        assertThat(settings.get("version").asLong()).isGreaterThan(lostVersion);
+        soon().untilAsserted(() ->
+                assertThat(MallDatabases.run("products", "select version from shop_settings"))
+                        .containsExactly(settings.get("version").toString()));
+        operator.repairAll();
+        assertEnded(cancelled, CANCELLED_MAIL);
+        assertOnHand(wine, 4);
+    }
+
     // What customers and staff do.
 
     private Customer nextCustomer() {
@@ -266,8 +315,33 @@ class FailoverIT {
     /// Returns when the services have new connections.
     private Replica replicaOf(List<String> databases) throws SQLException {
         var replica = Replica.of(databases);
-        eventually().until(() -> MALL.broken().stream().noneMatch(it -> it.contains("no answer")));
+        awaitConnections();
         return replica;
+    }
+
+    private static void awaitConnections() {
+        eventually().until(() -> MALL.broken().stream().noneMatch(it -> it.contains("no answer")));
+    }
+
+    private void cancel(Placed order) {
+        request(order.customer, order.path("/cancellation"), Map.of()).expect(200, 202);
+        assertEnded(order, CANCELLED_MAIL, REFUNDED_MAIL);
+    }
+
+    /// @return the new version of the settings
+    private long setVat(int percent) {
+        var edit =
+                Map.of(
+                        "basedOn",
+                        operator.get("/api/settings").at("/settings/version").asLong(),
+                        "value",
+                        Map.of("percent", percent));
+        return MALL.client()
+                .put("/api/settings/vat", MALL.admin(), edit)
+                .expect(200)
+                .body()
+                .at("/settings/version")
+                .asLong();
     }
 
     private Placed buy(String wine, int quantity) {
@@ -337,6 +411,20 @@ class FailoverIT {
     }
 
     // What has to be true.
+
+    /// The cellar tries all the time to ship the refunded order, and no operator asks for an audit.
+    private void assertStaysUntilTheAuditHoldsIt(Placed refunded, Placed other) {
+        var first = soon().until(() -> ship(other), it -> it.status() < 500);
+        assertThat(first.expect(409).body().get("code").asString()).isEqualTo("SHIPPING_STOPPED");
+        soon().atMost(OpenMall.TIMEOUT)
+                .until(() -> {
+                    assertThat(ship(refunded).status()).isNotEqualTo(200);
+                    return ship(other).status() == 200;
+                });
+        assertHeld(refunded);
+        assertThat(operator.get("/api/audit/findings").findValuesAsString("subject"))
+                .contains(refunded.id);
+    }
 
     private void assertHeld(Placed order) {
         assertThat(ship(order).expect(409).body().get("hold").asString()).isEqualTo("IN_DOUBT");

@@ -7,4 +7,5 @@ import java.util.Set;
 ///
 /// @param held the subjects of the open findings whose rules hold an order
 /// @param accepted the orders whose differences from the provider's ledger are acknowledged
-public record Doubts(Set<OrderId> held, Set<OrderId> accepted) {}
+/// @param audited the rewinds after which the audit has checked all orders
+public record Doubts(Set<OrderId> held, Set<OrderId> accepted, Set<NoticedRewind> audited) {}

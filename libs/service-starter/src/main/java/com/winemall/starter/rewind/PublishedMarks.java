@@ -2,6 +2,7 @@ package com.winemall.starter.rewind;
 
 import com.winemall.contracts.Topics;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,13 +45,14 @@ public class PublishedMarks implements DisposableBean {
         this.kafka = kafka;
     }
 
-    /// Returns whether the databases of these services have an open [Rewind], by the name of the
-    /// service. A service that has published nothing, as in an emptied Kafka, is left out.
-    public Map<String, Boolean> areRewound(Collection<String> services) {
-        Map<String, Boolean> rewound = new HashMap<>();
+    /// Returns the rewinds of these services' databases, by the name of the service. A service that
+    /// has published nothing, as in an emptied Kafka, is left out.
+    public Map<String, RewindState> rewindsOf(Collection<String> services) {
+        Map<String, RewindState> states = new HashMap<>();
         readAll(services)
-                .forEach((service, published) -> rewound.put(service, published.rewound()));
-        return rewound;
+                .forEach((service, it) ->
+                        states.put(service, new RewindState(it.rewound(), it.lastRewindAt())));
+        return states;
     }
 
     Optional<Published> read(String service) {
@@ -117,5 +119,9 @@ public class PublishedMarks implements DisposableBean {
 
     /// @param database its identity
     /// @param rewound whether it has an open rewind
-    record Published(UUID database, Mark mark, boolean rewound) {}
+    record Published(UUID database, Mark mark, boolean rewound, @Nullable Instant lastRewindAt) {}
+
+    /// @param isOpen whether the database has an open [Rewind]
+    /// @param lastNoticedAt see [Rewinds#lastNoticedAt]
+    public record RewindState(boolean isOpen, @Nullable Instant lastNoticedAt) {}
 }

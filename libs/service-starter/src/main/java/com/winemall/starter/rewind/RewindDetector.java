@@ -94,7 +94,11 @@ class RewindDetector extends Worker {
             }
             published.write(
                     service,
-                    new Published(identity, rewinds.lastCommitted(), rewinds.open().isPresent()));
+                    new Published(
+                            identity,
+                            rewinds.lastCommitted(),
+                            rewinds.open().isPresent(),
+                            rewinds.lastNoticedAt().orElse(null)));
             isPublishingFailing = false;
         } catch (RuntimeException e) {
             if (!isPublishingFailing && !Thread.currentThread().isInterrupted()) {

@@ -1,9 +1,11 @@
 package com.winemall.starter.rewind;
 
 import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.rewind.Mark.Writer;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,8 @@ class RewindTables {
                         set number = greatest(database_mark.number, excluded.number),
                             marked_at = excluded.marked_at
                         returning marked_at,
-                            exists (select from database_rewind where resolved_at is null) as is_rewound
+                            exists (select from database_rewind where resolved_at is null) as is_rewound,
+                            (select max(noticed_at) from database_rewind) as last_rewind_at
                         """)
                 .param("instance", instance)
                 .param("writer", writer.name())
@@ -54,7 +57,28 @@ class RewindTables {
                 .query((row, _) ->
                         new Marked(
                                 new Mark(instance, writer, number, instant(row, "marked_at")),
-                                row.getBoolean("is_rewound")))
+                                row.getBoolean("is_rewound"),
+                                instantOrNull(row, "last_rewind_at")))
+                .optional();
+    }
+
+    boolean has(Mark mark) {
+        return jdbc.sql(
+                        """
+                        select exists (
+                            select from database_mark
+                            where instance = :instance and writer = :writer and number >= :number)
+                        """)
+                .param("instance", mark.instance())
+                .param("writer", mark.writer().name())
+                .param("number", mark.number())
+                .query(Boolean.class)
+                .single();
+    }
+
+    Optional<Instant> lastNoticedAt() {
+        return jdbc.sql("select noticed_at from database_rewind order by noticed_at desc limit 1")
+                .query((row, _) -> instant(row, "noticed_at"))
                 .optional();
     }
 
@@ -107,5 +131,6 @@ class RewindTables {
     }
 
     /// @param isRewound whether a rewind is open
-    record Marked(Mark mark, boolean isRewound) {}
+    /// @param lastRewindAt when the last rewind was noticed, even if it is resolved
+    record Marked(Mark mark, boolean isRewound, @Nullable Instant lastRewindAt) {}
 }

@@ -5,6 +5,7 @@ import com.winemall.starter.rewind.Mark.Writer;
 import com.winemall.starter.rewind.RewindTables.Marked;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,6 +33,7 @@ public class Rewinds {
     private final AtomicLong numbers = new AtomicLong();
     private volatile @Nullable Mark lastCommitted;
     private volatile @Nullable Rewind open;
+    private volatile @Nullable Instant lastNoticedAt;
     private volatile boolean isStartChecked;
 
     Rewinds(
@@ -52,6 +54,23 @@ public class Rewinds {
     /// up to a second old.
     public Optional<Rewind> open() {
         return Optional.ofNullable(open);
+    }
+
+    /// Returns when the last rewind was noticed, even if it is resolved. Each further loss changes
+    /// this time. It makes no query, and its answer is up to a second old.
+    public Optional<Instant> lastNoticedAt() {
+        return Optional.ofNullable(lastNoticedAt);
+    }
+
+    /// Reads [#lastNoticedAt] from the database.
+    public Optional<Instant> readLastNoticedAt() {
+        return tables.lastNoticedAt();
+    }
+
+    /// Returns whether the database may have a loss that is not stored as a rewind yet. It is exact
+    /// in the first transaction after a failover, and takes no lock.
+    public boolean mayHaveUnnoticedLoss() {
+        return !isStartChecked || !tables.has(lastCommitted());
     }
 
     /// Returns whether a rewind is open, for a consumer that gives out what exists only once. Call
@@ -118,6 +137,7 @@ public class Rewinds {
                     @Override
                     public void afterCommit() {
                         lastCommitted = marked.mark();
+                        lastNoticedAt = marked.lastRewindAt();
                     }
                 });
         return marked;

@@ -68,14 +68,17 @@ class RewindIT {
         running.tick();
 
         failOverTo(replica);
+        assertThat(running.rewinds.mayHaveUnnoticedLoss()).isTrue();
         running.tick();
+        assertThat(running.rewinds.mayHaveUnnoticedLoss()).isFalse();
 
         var rewind = running.rewinds.open().orElseThrow();
         assertThat(rewind.lostAfter()).isEqualTo(kept);
         assertThat(rewind.noticedAt()).isBetween(kept, now());
         assertThat(running.meters.get("winemall.database.rewound").gauge().value()).isOne();
-        assertThat(running.published.areRewound(List.of(service, "silent")))
-                .isEqualTo(Map.of(service, true));
+        assertThat(running.published.rewindsOf(List.of(service, "silent")))
+                .isEqualTo(
+                        Map.of(service, new PublishedMarks.RewindState(true, rewind.noticedAt())));
         assertThat(new Instance().rewinds.open()).contains(rewind);
     }
 
@@ -96,6 +99,7 @@ class RewindIT {
         assertThat(after.rewinds.resolve(id, "Bert", "once more")).isTrue();
         after.tick();
         assertThat(after.poll()).isFalse();
+        assertThat(after.published.read(service).orElseThrow().lastRewindAt()).isNotNull();
         assertThat(new Instance().rewinds.open()).isEmpty();
         assertThat(
                         jdbc.sql("select resolved_by || ': ' || reason from database_rewind")

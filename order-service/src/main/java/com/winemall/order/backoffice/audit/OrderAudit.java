@@ -149,6 +149,23 @@ class OrderAudit {
                 """);
     }
 
+    /// The saga ends an order in any status. That order can have left if this database had lost its
+    /// cancellation.
+    @Bean
+    Invariant noEndedOrderHasLeft() {
+        return new Invariant(
+                AuditRule.ENDED_ORDER_HAS_NOT_LEFT,
+                """
+                select id,
+                       id || ' is ' || status || ' and was '
+                       || coalesce('sent with ' || carrier, 'handed over')
+                from customer_order
+                where status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
+                  and (carrier is not null or received_at is not null)
+                  and (:all or id = any(:ids::uuid[]))
+                """);
+    }
+
     @Bean
     Invariant reductionsAreSettled() {
         return new Invariant(

@@ -274,6 +274,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.hold() != null) {
             return new Outcome.OnHold(order.hold());
         }
+        if (batch.isShippingStopped()) {
+            return new Outcome.ShippingStopped();
+        }
         if (new ReplacementRules(order, batch).isNoLongerPaidFor()) {
             return new Outcome.ReplacementNotPaidFor();
         }
@@ -303,6 +306,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         record WrongStatus(Order order) implements Outcome {}
 
         record OnHold(FulfilmentHold hold) implements Outcome {}
+
+        /// A database went back in time, and no audit has found out yet which orders that concerns.
+        record ShippingStopped() implements Outcome {}
 
         /// Without the delivery cost, the total would be less than the provider can charge.
         record TooCheap() implements Outcome {}

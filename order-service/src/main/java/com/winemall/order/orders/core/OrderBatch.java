@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The orders that one transaction works on: locked together, changed in memory, and stored
 /// together with the messages and calls that follow.
@@ -44,6 +46,8 @@ public final class OrderBatch {
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
     private final Source<Order> boxes;
     private final List<Order> placed = new ArrayList<>();
+    private final BooleanSupplier shippingStop;
+    private @Nullable Boolean isShippingStopped;
 
     /// @param now the time of all changes, read after the orders were locked
     /// @param ids for new reductions, withdrawals and replacements
@@ -77,6 +81,7 @@ public final class OrderBatch {
         replacements = sources.replacements;
         otherOrders = sources.orders;
         closedDays = sources.closedDays;
+        shippingStop = sources.shippingStop;
     }
 
     public void place(Order order) {
@@ -131,6 +136,14 @@ public final class OrderBatch {
 
     ClosedDays closedDays() {
         return closedDays.get();
+    }
+
+    /// The source is asked once, so that all orders of a box or a file get the same answer.
+    boolean isShippingStopped() {
+        if (isShippingStopped == null) {
+            isShippingStopped = shippingStop.getAsBoolean();
+        }
+        return isShippingStopped;
     }
 
     public List<Order> placedOrders() {
@@ -232,6 +245,7 @@ public final class OrderBatch {
     /// @param boxes locks the orders in the boxes that these orders began
     /// @param replacements the orders that replace bottles of the given ones
     /// @param orders the given orders themselves, without a lock
+    /// @param shippingStop whether a rewind still waits for its audit
     public record Sources(
             Source<Payment> payments,
             Source<PaymentExtension> extensions,
@@ -242,5 +256,6 @@ public final class OrderBatch {
             Source<Order> boxes,
             Source<Order> replacements,
             Source<Order> orders,
-            Supplier<ClosedDays> closedDays) {}
+            Supplier<ClosedDays> closedDays,
+            BooleanSupplier shippingStop) {}
 }

@@ -34,6 +34,8 @@ public interface OrderProblem {
     Problem FULFILMENT_MISSING =
             new Problem("FULFILMENT_MISSING", 409, "The order has no address yet");
     Problem ORDER_ON_HOLD = new Problem("ORDER_ON_HOLD", 409, "The order must not be sent");
+    Problem SHIPPING_STOPPED =
+            new Problem("SHIPPING_STOPPED", 409, "No order may leave the shop now");
     Problem ORDER_PACKED = new Problem("ORDER_PACKED", 409, "The order is already packed");
     Problem ADDRESS_CHANGED = new Problem("ADDRESS_CHANGED", 409, "The address was changed");
     Problem BOX_CLOSED = new Problem("BOX_CLOSED", 409, "Nothing can be added to that order");

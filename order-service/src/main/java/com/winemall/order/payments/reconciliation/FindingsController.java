@@ -18,6 +18,6 @@ class FindingsController implements DoubtsApi {
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void replace(Doubts doubts) {
-        inDoubt.replace(doubts.held(), doubts.accepted());
+        inDoubt.replace(doubts);
     }
 }

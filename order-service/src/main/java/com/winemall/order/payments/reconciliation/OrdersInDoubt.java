@@ -1,9 +1,11 @@
 package com.winemall.order.payments.reconciliation;
 
+import com.winemall.audit.order.Doubts;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.order.shop.ShippingStop;
 import java.util.HashSet;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -14,16 +16,19 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 class OrdersInDoubt {
 
+    private final ShippingStop shippingStop;
     private final Orders orders;
     private final OrderBatches batches;
     private final PaymentDifferences differences;
     private final PaymentRefunds refunds;
 
     OrdersInDoubt(
+            ShippingStop shippingStop,
             Orders orders,
             OrderBatches batches,
             PaymentDifferences differences,
             PaymentRefunds refunds) {
+        this.shippingStop = shippingStop;
         this.orders = orders;
         this.batches = batches;
         this.differences = differences;
@@ -37,13 +42,13 @@ class OrdersInDoubt {
                 batch -> batch.all().forEach(it -> it.repairs().setInDoubt(true)));
     }
 
-    /// Applies the state of the audit. All other orders are released, and their refunds go on.
-    ///
-    /// @param named the orders that open findings hold; those that do not exist are ignored
-    /// @param accepted the orders whose differences from the ledger are acknowledged
-    public void replace(Set<OrderId> named, Set<OrderId> accepted) {
-        differences.setAcknowledged(accepted);
-        Set<OrderId> held = new HashSet<>(named);
+    /// Applies the state of the audit. All other orders are released, and their refunds go on. The
+    /// holds begin in the same commit in which the stop after a rewind ends. Orders that do not
+    /// exist are ignored.
+    public void replace(Doubts doubts) {
+        shippingStop.recordAudit(doubts.audited());
+        differences.setAcknowledged(doubts.accepted());
+        Set<OrderId> held = new HashSet<>(doubts.held());
         held.addAll(differences.open());
         Set<OrderId> concerned = new HashSet<>(orders.inDoubt());
         concerned.addAll(held);

@@ -55,6 +55,17 @@ class BoxRulesTest {
     }
 
     @Test
+    void after_a_rewind_a_box_can_be_packed_but_does_not_leave() {
+        add(second, first);
+        second.paid();
+        first.isShippingStopped = true;
+
+        assertThat(does(first, BoxRules::pack)).isInstanceOf(Outcome.Done.class);
+        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.ShippingStopped());
+        assertThat(second.order.status()).isEqualTo(OrderStatus.PREPARING);
+    }
+
+    @Test
     void a_box_is_packed_again_when_one_of_its_orders_has_lost_bottles() {
         add(second, first);
         second.paid();

@@ -29,6 +29,18 @@ import org.junit.jupiter.api.Test;
 class RepairRulesTest {
 
     @Test
+    void after_a_rewind_an_order_that_waits_in_a_store_is_not_handed_over() {
+        var it = anOrder().paid().then(order -> order.fulfilment().ready(null, "123456"));
+
+        it.isShippingStopped = true;
+
+        it.then(order ->
+                assertThat(order.fulfilment().collect("123456", StoredOrder.CUSTOMER, "Choi"))
+                        .isEqualTo(new FulfilmentRules.Outcome.ShippingStopped()));
+        assertThat(it.order.status()).isEqualTo(OrderStatus.READY);
+    }
+
+    @Test
     void an_order_in_doubt_is_neither_sent_nor_refunded_until_the_doubt_ends() {
         var it = inDoubt(anOrder().paid(), true);
 

@@ -102,6 +102,7 @@ public final class StoredOrder {
     StoredOrder replaced;
 
     ClosedDays closedDays = ClosedDays.NONE;
+    boolean isShippingStopped;
 
     /// The orders of the same shop, this one included. Rules can change those in its box.
     private List<StoredOrder> neighbours = new ArrayList<>(List.of(this));
@@ -227,7 +228,8 @@ public final class StoredOrder {
                         _ -> neighbours.stream().map(it -> reread(it.order)).toList(),
                         _ -> replacements.values(),
                         _ -> List.of(replaced.order),
-                        () -> closedDays);
+                        () -> closedDays,
+                        () -> isShippingStopped);
         batch =
                 new OrderBatch(
                         now,

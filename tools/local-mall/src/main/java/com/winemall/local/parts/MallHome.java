@@ -38,7 +38,7 @@ public record MallHome(Path project, Path directory) {
         return made(directory().resolve("run"));
     }
 
-    Path binaries() {
+    public Path binaries() {
         return made(directory().resolve("bin"));
     }
 

@@ -1,0 +1,18 @@
+package com.winemall.audit.order;
+
+import com.winemall.starter.calls.ReadTimeout;
+import java.util.Set;
+import org.springframework.web.service.annotation.GetExchange;
+
+/// order-service says when an audit is urgent, and when it would be in the way.
+@ReadTimeout(seconds = 4)
+public interface AuditTimingApi {
+
+    @GetExchange("/lookups/audit-timing")
+    AuditTiming timing();
+
+    /// @param rewinds keep all orders in the shop until an audit of everything, begun after this
+    ///   answer, names them in its [Doubts]
+    /// @param isReleaseStarting whether a crowd is about to enter a release, or has just done so
+    record AuditTiming(Set<NoticedRewind> rewinds, boolean isReleaseStarting) {}
+}

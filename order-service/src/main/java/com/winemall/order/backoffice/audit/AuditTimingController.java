@@ -1,0 +1,41 @@
+package com.winemall.order.backoffice.audit;
+
+import com.winemall.audit.order.AuditTimingApi;
+import com.winemall.order.shop.ShippingStop;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class AuditTimingController implements AuditTimingApi {
+
+    private final ShippingStop shippingStop;
+    private final JdbcClient jdbc;
+
+    AuditTimingController(ShippingStop shippingStop, JdbcClient jdbc) {
+        this.shippingStop = shippingStop;
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public AuditTiming timing() {
+        return new AuditTiming(shippingStop.readyForAudit(), isReleaseStarting());
+    }
+
+    /// Whether a release, or one of its tiers, opens or has opened within a minute of now.
+    private boolean isReleaseStarting() {
+        return jdbc.sql(
+                        """
+                        select exists (
+                            select from sale
+                            cross join lateral (
+                                select opens_at
+                                union all
+                                select (tier ->> 'opensAt')::timestamptz
+                                from jsonb_array_elements(tiers) as tier) as opening (at)
+                            where kind = 'RELEASE' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
+                              and opening.at between now() - interval '1 minute' and now() + interval '1 minute')
+                        """)
+                .query(Boolean.class)
+                .single();
+    }
+}

@@ -1,0 +1,51 @@
+package com.winemall.order.backoffice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.audit.order.AuditTimingApi;
+import com.winemall.order.OrderServiceTest;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Each test is rolled back, so the sales of other tests stay as they are.
+@OrderServiceTest
+@Tag("slow")
+@Transactional
+class AuditTimingIT {
+
+    private final AuditTimingApi api;
+    private final JdbcClient jdbc;
+
+    AuditTimingIT(AuditTimingApi api, JdbcClient jdbc) {
+        this.api = api;
+        this.jdbc = jdbc;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 600, true", "-30, 600, true", "-600, 30, true", "-120, 120, false"})
+    void a_release_is_starting_for_a_minute_around_each_of_its_openings(
+            int secondsToStart, int secondsToTier, boolean isStarting) {
+        jdbc.sql("lock table sale in exclusive mode").update();
+        jdbc.sql("update sale set status = 'CLOSED'").update();
+        jdbc.sql(
+                        """
+                        insert into sale (id, name, product_id, quantity, starts_at, opens_at, ends_at,
+                                          per_customer, waiting_line, status, created_at, requests, tiers)
+                        select gen_random_uuid(), 'Soon', gen_random_uuid(), 1, start, start,
+                               start + interval '1 day', 1, false, 'SCHEDULED', now(), 0, :tiers::jsonb
+                        from (select now() + :seconds * interval '1 second') as plan (start)
+                        """)
+                .param("seconds", secondsToStart)
+                .param(
+                        "tiers",
+                        "[{\"opensAt\":\"%s\"}]"
+                                .formatted(Instant.now().plusSeconds(secondsToTier)))
+                .update();
+
+        assertThat(api.timing().isReleaseStarting()).isEqualTo(isStarting);
+    }
+}
