@@ -1,9 +1,0 @@
-apiVersion: kustomize.config.k8s.io/v1beta1
-kind: Kustomization
-resources:
-  - service.yaml
-  - network.yaml
-configMapGenerator:
-  - name: user-service
-    literals:
-      - WINEMALL_ADMIN_EMAIL=admin@winemall.example

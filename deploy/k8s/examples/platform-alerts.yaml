@@ -1,0 +1,167 @@
+# Alerts about the platform. Those about the shop, and the meaning of the severities, are in
+# ../../monitoring/alerts.yaml.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: platform
+spec:
+  groups:
+    # A job is a PostgreSQL cluster. Replicas report 0 for metrics of the primary, hence `max`.
+    - name: databases
+      rules:
+        - alert: DatabaseBackupMissing
+          # Backups run daily.
+          expr: >-
+            max by (job) (barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"})
+            < time() - 26 * 3600
+            or max by (job) (barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp{namespace="winemall"})
+            > max by (job) (barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"})
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "The last backup of the database {{ $labels.job }} failed, or is more than a day old"
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+        - alert: DatabaseLogNotArchived
+          # Until it is archived it uses disk space.
+          expr: >-
+            max by (job) (cnpg_pg_stat_archiver_last_failed_time{namespace="winemall"})
+            > max by (job) (cnpg_pg_stat_archiver_last_archived_time{namespace="winemall"})
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The write-ahead log of the database {{ $labels.job }} is not archived"
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+        - alert: DatabaseCopyMissing
+          # Commits wait for one of two replicas: without both no data can be written.
+          expr: max by (job) (cnpg_pg_replication_streaming_replicas{namespace="winemall"}) < 2
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The database {{ $labels.job }} has {{ $value }} of its 2 copies"
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+        - alert: DatabaseCopyBehind
+          # Before it can take over, it has to apply the log it received.
+          expr: max by (job, pod) (cnpg_pg_replication_lag{namespace="winemall"}) > 60
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.pod }} is {{ $value | humanizeDuration }} behind its primary"
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+    - name: disks
+      rules:
+        - alert: DiskNearlyFull
+          # PostgreSQL and Kafka stop when it is full.
+          expr: >-
+            kubelet_volume_stats_available_bytes{namespace="winemall"}
+            / kubelet_volume_stats_capacity_bytes{namespace="winemall"} < 0.15
+          for: 5m
+          labels:
+            severity: page
+          annotations:
+            summary: "{{ $value | humanizePercentage }} of the disk {{ $labels.persistentvolumeclaim }} is left"
+            runbook_url: docs/runbook.md#a-disk-is-nearly-full
+    - name: pods
+      rules:
+        - alert: PodNotReady
+          # A pod that is not scheduled reports no readiness at all.
+          expr: >-
+            max by (pod) (kube_pod_info{namespace="winemall", pod=~"(winemall-(brokers|controllers)|valkey)-.+"})
+            unless max by (pod) (kube_pod_status_ready{namespace="winemall", condition="true"}) == 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.pod }} is not ready"
+            runbook_url: docs/runbook.md#a-pod-of-kafka-or-valkey-is-lost
+    - name: releases
+      rules:
+        - alert: JobFails
+          # Kubernetes retries it for more than an hour before it counts as failed.
+          expr: >-
+            max by (job_name) (kube_job_status_failed{namespace="winemall"}) > 0
+            unless max by (job_name) (kube_job_status_succeeded{namespace="winemall"}) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The Job {{ $labels.job_name }} fails"
+            runbook_url: docs/runbook.md#a-release-does-not-get-through
+        - alert: RolloutStuck
+          # Set by Kubernetes when no instance becomes ready for ten minutes.
+          expr: >-
+            max by (deployment)
+            (kube_deployment_status_condition{namespace="winemall", condition="Progressing", status="false"}) == 1
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "New instances of {{ $labels.deployment }} do not become ready"
+            runbook_url: docs/runbook.md#a-release-does-not-get-through
+    - name: certificates
+      rules:
+        - alert: KafkaCertificateEnds
+          # Strimzi renews them 30 days before.
+          expr: >-
+            min by (type) (strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}) / 1000 - time()
+            < 25 * 86400
+          for: 1h
+          labels:
+            severity: ticket
+          annotations:
+            summary: "Kafka's {{ $labels.type }} ends in {{ $value | humanizeDuration }}, and was not renewed"
+            runbook_url: docs/runbook.md#kafkas-certificates-run-out
+        - alert: KafkaCertificateNotTaken
+          # They are valid for 365 days, as are the services' own, and read at start only.
+          expr: >-
+            min by (service) (process_start_time_seconds{namespace="winemall", service!="gateway"})
+            < scalar(max(strimzi_certificate_expiration_timestamp_ms{cluster="winemall"})) / 1000 - 365 * 86400
+          for: 1d
+          labels:
+            severity: ticket
+          annotations:
+            summary: "{{ $labels.service }} still uses the certificates from before their renewal"
+            runbook_url: docs/runbook.md#kafkas-certificates-run-out
+    - name: watching
+      rules:
+        - alert: PlatformUnwatched
+          # Without these metrics the alerts above cannot fire.
+          expr: >-
+            absent(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"})
+            or absent(kubelet_volume_stats_available_bytes{namespace="winemall"})
+            or absent(strimzi_certificate_expiration_timestamp_ms{cluster="winemall"})
+            or absent(kube_pod_status_ready{namespace="winemall"})
+          for: 30m
+          labels:
+            severity: ticket
+          annotations:
+            summary: "Metrics of backups, disks, certificates or pods are missing"
+            runbook_url: docs/runbook.md#backups-disks-certificates-or-pods-are-not-watched
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: databases
+spec:
+  jobLabel: cnpg.io/cluster
+  selector:
+    matchLabels: {cnpg.io/podRole: instance}
+  podMetricsEndpoints:
+    - {port: metrics, interval: 30s}
+---
+# Strimzi's cluster operator reports the expiry of Kafka's certificates.
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: strimzi
+spec:
+  # Otherwise the job would be named like a service.
+  jobLabel: strimzi.io/kind
+  namespaceSelector: {any: true}
+  selector:
+    matchLabels: {strimzi.io/kind: cluster-operator}
+  podMetricsEndpoints:
+    - {port: http, interval: 1m}
