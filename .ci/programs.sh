@@ -22,6 +22,7 @@ provide() {
     chromium) has chromium-headless-shell || has google-chrome || install_packages chromium-headless-shell ;;
     compose) docker compose version 2>/dev/null || has docker-compose || from_conda docker-compose docker-compose ;;
     etcd) has etcd || from_conda etcd etcd ;;
+    helm) [[ $(helm version --short 2>/dev/null) == v4.* ]] || from_conda kubernetes-helm=4 helm ;;
     korean-font) [ -n "$(fc-list :lang=ko 2>/dev/null)" ] || install_packages fontconfig fonts-noto-cjk ;;
     kube-apiserver) has kube-apiserver || from_conda kubernetes-server=1.34 kube-apiserver ;;
     kubectl) has kubectl || from_conda kubernetes-client=1.34 kubectl ;;
@@ -34,6 +35,7 @@ provide() {
         from_conda postgresql=18 pg_basebackup pg_dump pg_receivewal pg_restore
       ;;
     promtool) has promtool || unpack_package prometheus promtool || unpack_package promtool promtool ;;
+    valkey-server) has valkey-server || from_conda valkey-server=9 valkey-server ;;
     *) return 1 ;;
   esac
 }

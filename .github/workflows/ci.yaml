@@ -14,7 +14,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # Compiles, checks and tests everything, including the manifests.
+  # Compiles, checks and tests everything, including the Helm chart.
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -59,7 +59,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Compose and the small overlays run the first version, and Strimzi runs the second in production.
+        # Compose and the chart's trial run the first version, and the example for Strimzi runs the second.
         kafka:
           - apache/kafka:4.2.1
           - apache/kafka:4.3.0

@@ -20,6 +20,7 @@ jobs:
           - kills -Dmall.rate=100
           - kills -Dmall.rate=100 -Dmall.instances=2
           - crowds
+          - replicas
           - simulations
           - mutations
           - dependencies
