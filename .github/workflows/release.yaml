@@ -82,3 +82,39 @@ jobs:
           predicate-path: ${{ matrix.module == 'all-in-one' && 'deploy/all-in-one' || matrix.module }}/target/classes/META-INF/sbom/application.cdx.json
           push-to-registry: true
           create-storage-record: false
+
+  # Publishes oci://ghcr.io/<owner>/charts/winemall in the same version, once all its images exist.
+  chart:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      packages: write
+      id-token: write
+      attestations: write
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - id: chart
+        run: |
+          . .ci/programs.sh
+          need helm
+          repository=$(deploy/images/repository)
+          version=${GITHUB_REF_NAME#v}
+          # The chart of a fork installs the images of that fork.
+          sed -i "s|^  repository: .*|  repository: $repository|" deploy/k8s/chart/values.yaml
+          helm package deploy/k8s/chart --version "$version" --app-version "$version"
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          helm push "winemall-$version.tgz" "oci://$repository/charts" 2>&1 | tee pushed
+          echo "name=$repository/charts/winemall" >>"$GITHUB_OUTPUT"
+          echo "digest=$(sed -n 's/^Digest: //p' pushed)" >>"$GITHUB_OUTPUT"
+        shell: bash
+        env:
+          TOKEN: ${{ github.token }}
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ steps.chart.outputs.name }}
+          subject-digest: ${{ steps.chart.outputs.digest }}
+          create-storage-record: false

@@ -10,7 +10,7 @@
 
   <artifactId>k8s</artifactId>
   <name>k8s</name>
-  <description>The checks of the manifests for Kubernetes; there is nothing to run in it</description>
+  <description>The checks of the Helm chart; there is nothing to run in it</description>
 
   <properties>
     <strimzi.version>1.2.0</strimzi.version>

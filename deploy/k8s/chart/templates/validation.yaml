@@ -32,3 +32,6 @@
     {{- end }}
   {{- end }}
 {{- end }}
+{{- if and $shop.trial $shop.strimzi.enabled }}
+  {{- fail "A trial has its own servers, so turn strimzi.enabled off." }}
+{{- end }}

@@ -1,5 +1,5 @@
 {{- $shop := include "winemall.shop" . | fromJson }}
-{{- if $shop.strimzi.enabled }}
+{{- if and $shop.strimzi.enabled (not $shop.trial) }}
 {{- range regexFindAll "(?m)^[a-z].*" (.Files.Get "files/topics.txt") -1 }}
 {{- $row := regexSplit " +" . -1 }}
 ---

@@ -96,6 +96,7 @@ class KnownSettingsTest {
                 "deploy/compose/update",
                 "deploy/images/build",
                 "deploy/k8s/README.md",
+                "deploy/k8s/setup/secrets",
                 "testing/whole-shop/pom.xml",
                 "docs/merchant.md",
                 "docs/settings.md"

@@ -1,8 +1,6 @@
 package com.winemall.k8s;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Evaluates the alert rules of the shop and of the production overlay with `promtool test rules`.
+/// Evaluates the alert rules of the shop and of the examples with `promtool test rules`.
 class AlertRulesTest {
 
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -46,10 +44,7 @@ class AlertRulesTest {
 
     @Test
     void the_rules_fire_as_the_cases_say(@TempDir Path directory) throws IOException {
-        var promtool =
-                Kustomize.onPath("promtool")
-                        .orElseGet(() -> abort("Install promtool to evaluate the alert rules"));
-        List<String> command = new ArrayList<>(List.of(promtool, "test", "rules"));
+        List<String> command = new ArrayList<>(List.of("promtool", "test", "rules"));
         var rules = rules();
         for (var test : YAML.readTree(CASES.toFile()).path("tests")) {
             var alert = test.findPath("alertname");
@@ -63,10 +58,7 @@ class AlertRulesTest {
                             .toString());
         }
 
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.onExit().join().exitValue()).as(output).isZero();
+        assertThat(Programs.output(command)).contains("SUCCESS");
     }
 
     /// Writes a case with only its own rule. With all rules, the cases that last for hours would be
@@ -88,8 +80,7 @@ class AlertRulesTest {
     /// Returns the rules of both sources.
     private static List<JsonNode> rules() throws IOException {
         List<JsonNode> rules = new ArrayList<>();
-        for (var file :
-                List.of("../monitoring/alerts.yaml", "overlays/production/platform-alerts.yaml")) {
+        for (var file : List.of("../monitoring/alerts.yaml", "examples/platform-alerts.yaml")) {
             rules.addAll(YAML.readTree(Project.K8S.resolve(file).toFile()).findParents("alert"));
         }
         return rules;

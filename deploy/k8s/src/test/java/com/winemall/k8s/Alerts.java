@@ -1,19 +1,14 @@
 package com.winemall.k8s;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The alerts include those of `deploy/monitoring/alerts.yaml`, name each missing service, and have
-/// a section in the runbook.
+/// The alerts name each missing service by the job that its monitor gives it, and have a section in
+/// the runbook.
 final class Alerts implements Check {
 
     private final Shop shop;
-    private final JsonNode groups = written().path("groups");
     private final List<String> runbook =
             List.of(Shop.read(Project.ROOT.resolve("docs/runbook.md")).split("\n## "));
 
@@ -26,7 +21,7 @@ final class Alerts implements Check {
         List<String> complaints = new ArrayList<>();
         for (var rule : manifests.all("PrometheusRule").toList()) {
             if (rule.name().equals("winemall")) {
-                shops(rule, complaints);
+                shops(manifests, rule, complaints);
             } else {
                 others(rule, complaints);
             }
@@ -34,13 +29,11 @@ final class Alerts implements Check {
         return complaints;
     }
 
-    private void shops(Resource rule, List<String> complaints) {
-        if (!rule.at("/spec/groups").equals(groups)) {
-            complaints.add(rule + " is not what deploy/monitoring/alerts.yaml says");
-        }
-        var text = rule.tree().toString();
+    private void shops(Manifests manifests, Resource rule, List<String> complaints) {
+        var expressions = String.join("\n", rule.tree().findValuesAsText("expr"));
         for (var service : shop.services()) {
-            if (!text.contains("winemall/" + service.name())) {
+            var job = manifests.the("PodMonitor", service.name()).tree().findPath("replacement");
+            if (!expressions.contains("absent(up{job=" + job + "})")) {
                 complaints.add(rule + " does not miss " + service.name());
             }
         }
@@ -67,14 +60,5 @@ final class Alerts implements Check {
     private static String anchor(String section) {
         var heading = section.lines().findFirst().orElseThrow().toLowerCase(Locale.ROOT);
         return heading.replaceAll("[^\\w\\- ]", "").replace(' ', '-');
-    }
-
-    private static JsonNode written() {
-        try {
-            return new YAMLMapper()
-                    .readTree(Project.ROOT.resolve("deploy/monitoring/alerts.yaml").toFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -3,7 +3,6 @@ package com.winemall.k8s;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,9 +32,7 @@ final class ApiServer implements AutoCloseable {
 
     /// Skips the test if a program is missing.
     void start() throws IOException {
-        for (var program : List.of("etcd", "kube-apiserver", "kubectl", "openssl")) {
-            assumeTrue(Kustomize.onPath(program).isPresent(), "Install " + program + " first");
-        }
+        Programs.assumeInstalled("etcd", "helm", "kube-apiserver", "kubectl", "openssl");
         var etcd = "http://127.0.0.1:" + freePort();
         launch(
                 "etcd",
@@ -107,6 +104,7 @@ final class ApiServer implements AutoCloseable {
                         "kubectl",
                         "--kubeconfig=kubeconfig",
                         "--cache-dir=cache",
+                        "--namespace=winemall",
                         "--server=https://127.0.0.1:" + port,
                         "--certificate-authority=apiserver.crt",
                         "--token=" + token);

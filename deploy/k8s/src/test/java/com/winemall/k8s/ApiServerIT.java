@@ -1,5 +1,6 @@
 package com.winemall.k8s;
 
+import static com.winemall.k8s.Installation.OPERATORS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Kubernetes itself checks fields, types, amounts and the pods' privileges.
 @Tag("slow")
@@ -28,11 +29,25 @@ class ApiServerIT {
     private static final Set<String> DOWNLOADED =
             Set.of(
                     "barmancloud.cnpg.io",
-                    "external-secrets.io",
+                    "gateway.envoyproxy.io",
                     "gateway.networking.k8s.io",
                     "keda.sh",
                     "monitoring.coreos.com",
                     "postgresql.cnpg.io");
+
+    private static final String NAMESPACE =
+            """
+            apiVersion: v1
+            kind: Namespace
+            metadata:
+              name: winemall
+              labels:
+                pod-security.kubernetes.io/enforce: restricted
+                pod-security.kubernetes.io/warn: restricted
+            ---
+            # In a cluster, a controller creates this account.
+            {apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}
+            """;
 
     @TempDir private static Path directory;
 
@@ -42,7 +57,7 @@ class ApiServerIT {
     static void start() throws IOException {
         server = new ApiServer(directory);
         server.start();
-        server.create(Checks.rendered("production").all("Namespace")).assertSuccess();
+        server.create(Manifests.parse(NAMESPACE).all().stream()).assertSuccess();
         server.define(strimziDefinitions());
     }
 
@@ -52,15 +67,14 @@ class ApiServerIT {
     }
 
     @ParameterizedTest
-    @MethodSource("com.winemall.k8s.Checks#overlays")
-    void the_resources_of_kubernetes_and_strimzi_are_accepted(String overlay) throws IOException {
-        var resources = Checks.rendered(overlay).all().stream();
+    @EnumSource
+    void the_resources_of_kubernetes_and_strimzi_are_accepted(Installation installation)
+            throws IOException {
+        var resources = installation.render().all().stream();
 
         var complaints = server.dryRun(resources.filter(it -> !DOWNLOADED.contains(it.group())));
 
-        // A migration Job's name has the dots of its version. Nothing calls its pod by name.
-        assertThat(complaints)
-                .allMatch(line -> line.matches("Warning: metadata.name: .*must not contain dots]"));
+        assertThat(complaints).isEmpty();
     }
 
     /// `.ci/full operators` downloads the definitions and runs this test.
@@ -70,7 +84,7 @@ class ApiServerIT {
         var definitions = Project.K8S.resolve("target/definitions");
         assumeTrue(Files.exists(definitions), "Run deploy/k8s/download-definitions first");
         server.define(definitions);
-        var resources = Checks.rendered("production").all().stream();
+        var resources = OPERATORS.render().all().stream();
 
         var complaints = server.dryRun(resources.filter(it -> DOWNLOADED.contains(it.group())));
 
@@ -86,7 +100,7 @@ class ApiServerIT {
     void a_planted_fault_is_refused(
             String kind, String name, String pointer, String field, String json, String reason)
             throws IOException {
-        var resource = Checks.rendered("production").the(kind, name);
+        var resource = OPERATORS.render().the(kind, name);
         resource.object(pointer).set(field, new JsonMapper().readTree(json));
 
         var complaints = server.dryRun(Stream.of(resource));

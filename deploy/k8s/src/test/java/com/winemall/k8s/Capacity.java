@@ -6,13 +6,13 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the pods of an overlay ask of the nodes, with the least number of instances.
+/// What the pods of the chart ask of the nodes, with the least number of instances.
 final class Capacity {
 
     private final List<Pods> pods;
 
     Capacity(Manifests manifests) {
-        this.pods = manifests.all().stream().flatMap(it -> pods(manifests, it)).toList();
+        this.pods = manifests.all().stream().flatMap(Capacity::pods).toList();
     }
 
     /// Without Jobs: finished pods request nothing.
@@ -22,8 +22,8 @@ final class Capacity {
 
     /// The Jobs and the additional pod of each Deployment must all fit at once: that pod holds its
     /// requests while it waits for a Job.
-    Amount requestsInRelease() {
-        return sum(pods.stream().map(it -> it.requests().times(it.always() + it.inRelease())));
+    Amount requestsInUpgrade() {
+        return sum(pods.stream().map(it -> it.requests().times(it.always() + it.inUpgrade())));
     }
 
     Amount limits() {
@@ -37,7 +37,7 @@ final class Capacity {
                 pods.stream().mapToLong(it -> it.requests().mebibytes()).max().orElseThrow());
     }
 
-    private static Stream<Pods> pods(Manifests manifests, Resource resource) {
+    private static Stream<Pods> pods(Resource resource) {
         var spec = resource.at("/spec");
         var containers = spec.at("/template/spec/containers");
         return switch (resource.kind()) {
@@ -45,25 +45,14 @@ final class Capacity {
                     Stream.of(
                             Pods.of(
                                     containers,
-                                    replicas(manifests, resource),
+                                    spec.required("replicas").asInt(),
                                     spec.requiredAt("/strategy/rollingUpdate/maxSurge")
                                             .intValue()));
-            case "StatefulSet" -> Stream.of(Pods.of(containers, replicas(manifests, resource), 0));
+            case "StatefulSet" ->
+                    Stream.of(Pods.of(containers, spec.required("replicas").asInt(), 0));
             case "Job" -> Stream.of(Pods.of(containers, 0, 1));
-            case "KafkaNodePool" -> Stream.of(Pods.of(spec, spec.required("replicas").asInt(), 0));
-            case "Kafka" -> Stream.of(Pods.of(spec, 1, 0));
-            case "Cluster" -> Stream.of(Pods.of(spec, spec.required("instances").asInt(), 0));
             default -> Stream.empty();
         };
-    }
-
-    private static int replicas(Manifests manifests, Resource workload) {
-        return manifests
-                .all("ScaledObject")
-                .filter(it -> it.at("/spec/scaleTargetRef/name").asText().equals(workload.name()))
-                .map(it -> it.at("/spec/minReplicaCount").asInt())
-                .findFirst()
-                .orElseGet(() -> workload.tree().requiredAt("/spec/replicas").asInt());
     }
 
     private static Amount sum(Stream<Amount> amounts) {
@@ -71,16 +60,16 @@ final class Capacity {
     }
 
     /// @param always how many pods there are
-    /// @param inRelease how many more during a release
-    private record Pods(Amount requests, Amount limits, int always, int inRelease) {
+    /// @param inUpgrade how many more during an upgrade
+    private record Pods(Amount requests, Amount limits, int always, int inUpgrade) {
 
-        static Pods of(JsonNode containers, int always, int inRelease) {
+        static Pods of(JsonNode containers, int always, int inUpgrade) {
             var resources = containers.findValues("resources");
             return new Pods(
                     sum(resources.stream().map(it -> Amount.of(it.path("requests")))),
                     sum(resources.stream().map(it -> Amount.of(it.path("limits")))),
                     always,
-                    inRelease);
+                    inUpgrade);
         }
     }
 

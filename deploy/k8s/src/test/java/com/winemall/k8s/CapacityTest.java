@@ -3,47 +3,52 @@ package com.winemall.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class CapacityTest {
 
     /// Left for the cluster's own pods, such as its DNS server.
     private static final int RESERVED_MILLICORES = 200;
 
     @ParameterizedTest
-    @MethodSource("com.winemall.k8s.Checks#overlays")
-    void the_readme_has_the_sums_of_requests_and_limits(String overlay) {
-        var capacity = new Capacity(Checks.rendered(overlay));
+    @EnumSource(names = {"TRIAL", "OWN_SERVERS"})
+    void the_readme_has_the_sums_of_requests_and_limits(Installation installation) {
+        var capacity = new Capacity(installation.render());
 
         var row =
                 "| `%s` | %s | %s | %s | %s |"
                         .formatted(
-                                overlay,
+                                installation,
                                 capacity.requests(),
-                                capacity.requestsInRelease(),
+                                capacity.requestsInUpgrade(),
                                 capacity.limits(),
                                 capacity.largestPod());
 
         assertThat(Shop.read(Project.K8S.resolve("README.md")).lines())
-                .filteredOn(line -> line.startsWith("| `" + overlay + "` |"))
+                .filteredOn(line -> line.startsWith("| `" + installation + "` |"))
                 .containsExactly(row);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"small", "separate"})
-    void a_release_fits_a_node_of_two_cpus(String overlay) {
-        var peak = new Capacity(Checks.rendered(overlay)).requestsInRelease();
+    @EnumSource(names = {"TRIAL", "OWN_SERVERS"})
+    void an_upgrade_fits_a_node_of_two_cpus(Installation installation) {
+        var peak = new Capacity(installation.render()).requestsInUpgrade();
 
         assertThat(peak.millicores()).isLessThanOrEqualTo(2000 - RESERVED_MILLICORES);
     }
 
     /// On a small node all pods start at once, each with a small share of the CPUs.
     @ParameterizedTest
-    @MethodSource("com.winemall.k8s.Checks#overlays")
-    void every_container_has_ten_minutes_to_start(String overlay) {
-        var lasting = Checks.rendered(overlay).workloads().filter(it -> !it.isMigration());
+    @EnumSource
+    void every_container_has_ten_minutes_to_start(Installation installation) {
+        var lasting =
+                installation
+                        .render()
+                        .workloads()
+                        .filter(it -> !it.pod().path("restartPolicy").asText().equals("Never"));
 
         assertThat(lasting)
                 .isNotEmpty()

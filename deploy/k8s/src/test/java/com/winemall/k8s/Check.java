@@ -2,7 +2,7 @@ package com.winemall.k8s;
 
 import java.util.List;
 
-/// A condition for the manifests of an overlay.
+/// A condition for the manifests of an installation.
 interface Check {
 
     /// One sentence for each violation, in any order.

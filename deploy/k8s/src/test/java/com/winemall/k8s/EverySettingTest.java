@@ -1,79 +1,74 @@
 package com.winemall.k8s;
 
+import static com.winemall.k8s.Installation.OWN_SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.winemall.settings.KnownSetting;
 import com.winemall.settings.KnownSettings;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Goes through all settings, and checks that each can be given under its one name.
+@Tag("slow")
 class EverySettingTest {
 
     private static final List<KnownSetting> ALL = new KnownSettings().all();
+    private static final List<KnownSetting> SECRETS =
+            ALL.stream().filter(KnownSetting::isSecret).toList();
 
-    /// The manifests set them, because they have to agree with the Jobs and the grace period.
-    private static final Set<String> OF_THE_MANIFESTS =
+    /// The chart sets them, because they have to agree with the Jobs and the grace period.
+    private static final Set<String> OF_THE_CHART =
             Set.of("winemall.migrations", "winemall.web.drain");
 
     @ParameterizedTest
-    @MethodSource("com.winemall.k8s.Checks#overlays")
-    void a_setting_in_the_config_map_of_the_shop_reaches_every_service(String overlay) {
-        var manifests = Checks.rendered(overlay);
-        var variables =
+    @EnumSource(names = {"TRIAL", "OWN_SERVERS"})
+    void a_setting_in_the_values_reaches_every_service(Installation installation) {
+        var given =
                 ALL.stream()
-                        .filter(it -> !it.isSecret() && !OF_THE_MANIFESTS.contains(it.name()))
-                        .map(KnownSetting::variable)
-                        .toList();
-        variables.forEach(name -> manifests.sharedSettings().put(name, "given"));
+                        .filter(it -> !it.isSecret() && !OF_THE_CHART.contains(it.name()))
+                        .collect(Collectors.toMap(KnownSetting::variable, _ -> "given"));
 
-        for (var workload : services(manifests)) {
-            var got = manifests.variables(container(workload));
-            assertThat(variables)
-                    .as(workload.toString())
-                    .allMatch(name -> TextNode.valueOf("given").equals(got.get(name)));
-        }
+        var manifests =
+                installation.render(
+                        given.keySet().stream()
+                                .map("settings.%s=given"::formatted)
+                                .toArray(String[]::new));
+
+        assertThat(manifests.services())
+                .isNotEmpty()
+                .allSatisfy(service -> assertThat(service.variables()).containsAllEntriesOf(given));
     }
 
-    @ParameterizedTest
-    @MethodSource("com.winemall.k8s.Checks#overlays")
-    void a_secret_reaches_the_services_that_need_it_and_no_other(String overlay) {
-        var manifests = Checks.rendered(overlay);
+    @Test
+    void a_secret_reaches_the_services_that_need_it_and_no_other() {
+        var manifests = OWN_SERVERS.render("settings.WINEMALL_LOGIN_PROVIDERS_KEY_CLIENTID=shop");
 
-        for (var workload : services(manifests)) {
-            var named = manifests.variables(container(workload)).keySet();
-            var wholeSecrets =
-                    container(workload).path("envFrom").findValues("secretRef").stream()
-                            .map(it -> it.path("name").asText())
-                            .toList();
-            assertThat(wholeSecrets).allMatch(owner -> runs(workload, owner));
-            for (var secret : ALL.stream().filter(KnownSetting::isSecret).toList()) {
-                var readers = secret.secretOf().stream().filter(it -> runs(workload, it)).toList();
-                assertThat(
-                                named.contains(secret.variable())
-                                        || readers.stream().anyMatch(wholeSecrets::contains))
-                        .as("%s can get %s", workload, secret.variable())
-                        .isEqualTo(!readers.isEmpty());
-            }
-        }
+        assertThat(SECRETS)
+                .isNotEmpty()
+                .allSatisfy(secret ->
+                        assertThat(manifests.services())
+                                .as(secret.variable())
+                                .filteredOn(it -> it.variables().containsKey(secret.variable()))
+                                .map(Workload::module)
+                                .containsExactlyInAnyOrderElementsOf(secret.secretOf()));
+        assertThat(manifests.workloads()).noneMatch(it -> it.container().has("envFrom"));
     }
 
-    private static List<Workload> services(Manifests manifests) {
-        var services =
-                manifests.workloads().filter(it -> it.isService() || it.isAllInOne()).toList();
-        assertThat(services).isNotEmpty();
-        return services;
-    }
+    /// All services would get it, and Helm would store it with the release.
+    @Test
+    void a_secret_in_the_values_is_refused() {
+        Programs.assumeInstalled("helm");
 
-    private static boolean runs(Workload workload, String service) {
-        return workload.isAllInOne() || workload.module().equals(service);
-    }
-
-    private static JsonNode container(Workload workload) {
-        return workload.containers().findFirst().orElseThrow();
+        assertThat(SECRETS)
+                .map(KnownSetting::variable)
+                .allSatisfy(name ->
+                        assertThatThrownBy(() -> OWN_SERVERS.render("settings." + name + "=given"))
+                                .hasMessageContaining(name + " is a secret"));
     }
 }

@@ -6,16 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Every service runs, alone or in the all-in-one program, with an image that the build creates and
-/// a fixed tag. The migration Job's name contains the tag, so that each version migrates once.
+/// Every service runs and is migrated, with an image that the build creates and a fixed tag.
 final class Images implements Check {
 
     private static final String OURS = "ghcr.io/winemall/";
     private static final Pattern VERSIONED = Pattern.compile("([^@]+):(?!latest$)([a-z0-9.-]+)");
-
-    /// A DNS name of at most 63 characters, because it is also a label of the pods.
-    private static final Pattern JOB =
-            Pattern.compile("(?!.{64})[a-z0-9]+(-+[a-z0-9]+)*(\\.[a-z0-9]+(-+[a-z0-9]+)*)*");
 
     private final Shop shop;
 
@@ -32,9 +27,6 @@ final class Images implements Check {
                         workload.containers()
                                 .map(container -> container.path("image").asText())
                                 .forEach(image -> image(workload, image, complaints)));
-        if (manifests.workloads().anyMatch(Workload::isAllInOne)) {
-            return complaints;
-        }
         var running =
                 manifests
                         .workloads()
@@ -70,13 +62,6 @@ final class Images implements Check {
         if ((workload.isService() || workload.isMigration())
                 && !name.endsWith("/" + workload.module())) {
             complaints.add("%s runs %s".formatted(workload, name));
-        }
-        var migration = workload.module() + "-migration." + versioned.group(2);
-        if (workload.isMigration() && !workload.name().equals(migration)) {
-            complaints.add("%s is not named %s, as its version is".formatted(workload, migration));
-        }
-        if (workload.isMigration() && !JOB.matcher(workload.name()).matches()) {
-            complaints.add(workload + " has a name no Job may have");
         }
     }
 }

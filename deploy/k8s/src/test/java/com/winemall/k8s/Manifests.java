@@ -1,27 +1,26 @@
 package com.winemall.k8s;
 
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All resources of a rendered overlay.
+/// All resources of an installation.
 final class Manifests {
 
-    private static final YAMLMapper YAML = new YAMLMapper();
-    private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet", "Job");
+    private static final YAMLMapper YAML =
+            YAMLMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+    private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet", "Job", "Pod");
 
     private final List<Resource> resources;
 
@@ -30,28 +29,17 @@ final class Manifests {
     }
 
     static Manifests parse(String yaml) {
-        try (var documents = YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(yaml)) {
+        try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(yaml)) {
             List<Resource> resources = new ArrayList<>();
-            documents.forEachRemaining(tree -> resources.add(new Resource(tree)));
+            documents.forEachRemaining(document -> {
+                if (document instanceof ObjectNode tree) {
+                    resources.add(new Resource(tree));
+                }
+            });
             return new Manifests(resources);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    static Manifests read(Path file) {
-        try {
-            return parse(Files.readString(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    Manifests copy() {
-        return new Manifests(
-                resources.stream()
-                        .map(resource -> new Resource(resource.tree().deepCopy()))
-                        .collect(Collectors.toCollection(ArrayList::new)));
     }
 
     List<Resource> all() {
@@ -78,12 +66,38 @@ final class Manifests {
     Stream<Workload> workloads() {
         return resources.stream()
                 .filter(resource -> WORKLOADS.contains(resource.kind()))
-                .map(resource ->
-                        new Workload(
-                                resource,
-                                Resource.texts(resource.at("/spec/template/metadata/labels")),
-                                resource.at("/spec/template/spec"),
-                                false));
+                .map(resource -> {
+                    var pod = resource.at(resource.kind().equals("Pod") ? "" : "/spec/template");
+                    return new Workload(
+                            resource,
+                            Resource.texts(pod.at("/metadata/labels")),
+                            pod.path("spec"),
+                            false);
+                });
+    }
+
+    List<Workload> services() {
+        return workloads().filter(Workload::isService).toList();
+    }
+
+    Workload service(String name) {
+        return services().stream().filter(it -> it.module().equals(name)).findAny().orElseThrow();
+    }
+
+    /// Returns the policies that restrict a workload.
+    ///
+    /// @param type `Ingress` or `Egress`
+    Stream<Resource> policies(Workload workload, String type) {
+        return all("NetworkPolicy")
+                .filter(policy ->
+                        policy.elements("/spec/policyTypes")
+                                .anyMatch(it -> it.asText().equals(type)))
+                .filter(policy -> Labels.select(policy.at("/spec/podSelector"), workload.labels()));
+    }
+
+    Stream<JsonNode> rules(Workload workload, String type) {
+        return policies(workload, type)
+                .flatMap(policy -> policy.elements("/spec/" + type.toLowerCase(Locale.ROOT)));
     }
 
     /// Includes workloads that operators create, with the labels they set.
@@ -126,31 +140,6 @@ final class Manifests {
                 .filter(workload ->
                         service.equals(workload.name() + "-rw")
                                 || service.equals(workload.name() + "-kafka-bootstrap"));
-    }
-
-    /// The settings of the ConfigMap `shop`, which all services get. Its name ends with a hash.
-    ObjectNode sharedSettings() {
-        return all("ConfigMap")
-                .filter(map -> map.name().matches("shop-[a-z0-9]{10}"))
-                .findFirst()
-                .orElseThrow()
-                .object("/data");
-    }
-
-    /// The variables of a container, including those from ConfigMaps.
-    Map<String, JsonNode> variables(JsonNode container) {
-        Map<String, JsonNode> variables = new TreeMap<>();
-        container
-                .path("envFrom")
-                .valueStream()
-                .map(from -> from.at("/configMapRef/name").asText())
-                .flatMap(name -> find("ConfigMap", name).stream())
-                .forEach(settings -> settings.at("/data").forEachEntry(variables::put));
-        container
-                .path("env")
-                .forEach(variable ->
-                        variables.put(variable.path("name").asText(), variable.path("value")));
-        return variables;
     }
 
     private static Workload operated(Resource resource, Map<String, String> labels) {

@@ -1,13 +1,16 @@
 package com.winemall.k8s;
 
+import static com.winemall.k8s.Installation.OPERATORS;
+import static com.winemall.k8s.Installation.OWN_SERVERS;
+import static com.winemall.k8s.Installation.TRIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -22,13 +25,12 @@ class PlantedFaultsTest {
 
     private static final String POD = "/spec/template/spec";
     private static final String CONTAINER = POD + "/containers/0";
-    private static final Map<String, Manifests> RENDERED = new HashMap<>();
 
     @ParameterizedTest
     @MethodSource("faults")
     void a_planted_fault_is_found(
-            String overlay, Consumer<Manifests> fault, List<String> complaints) {
-        var manifests = RENDERED.computeIfAbsent(overlay, Checks::rendered).copy();
+            Installation installation, Consumer<Manifests> fault, List<String> complaints) {
+        var manifests = installation.render();
         fault.accept(manifests);
 
         var found = Checks.complaints(manifests);
@@ -39,7 +41,7 @@ class PlantedFaultsTest {
     /// Every reference to it is reported, too.
     @Test
     void a_missing_service_is_reported() {
-        var manifests = Checks.rendered("separate");
+        var manifests = TRIAL.render();
         manifests.remove(manifests.the("Deployment", "gateway"));
 
         var found = Checks.complaints(manifests);
@@ -49,28 +51,18 @@ class PlantedFaultsTest {
 
     static Stream<Arguments> faults() {
         return Stream.of(
-                fault(
-                        "a variable no service in the process knows",
-                        "small",
-                        it ->
-                                it.all("ConfigMap")
-                                        .filter(map -> map.name().startsWith("shop-"))
-                                        .forEach(map ->
-                                                map.object("/data")
-                                                        .put("WINEMALL_MAIL_SHOPS", "x")),
-                        "Deployment/all-in-one sets WINEMALL_MAIL_SHOPS, which is no setting"),
                 // Failovers
                 fault(
                         "asynchronous replication",
-                        "production",
+                        OPERATORS,
                         it ->
-                                it.the("Cluster", "orders")
+                                it.the("Cluster", "postgres")
                                         .object("/spec/postgresql")
                                         .remove("synchronous"),
-                        "Cluster/orders may lose commits in a failover"),
+                        "Cluster/postgres may lose commits in a failover"),
                 fault(
                         "an unclean election",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("Kafka", "winemall")
                                         .object("/spec/kafka/config")
@@ -79,39 +71,30 @@ class PlantedFaultsTest {
                 // Ports
                 fault(
                         "a probe of no port",
-                        "separate",
+                        TRIAL,
                         it ->
                                 container(it, "StatefulSet", "valkey", "/livenessProbe/tcpSocket")
                                         .put("port", "reddis"),
                         "StatefulSet/valkey: livenessProbe asks on reddis, where nothing listens"),
                 fault(
                         "a probe of something else",
-                        "separate",
+                        TRIAL,
                         it ->
                                 container(it, "Deployment", "gateway", "/readinessProbe/httpGet")
                                         .put("path", "/"),
                         "Deployment/gateway: readinessProbe does not ask /actuator/health/readiness"),
                 fault(
                         "a service's other port",
-                        "separate",
+                        OWN_SERVERS,
                         it -> {
                             container(it, "Deployment", "gateway", "/ports/0")
                                     .put("containerPort", 8089);
-                            it.remove(it.the("NetworkPolicy", "from-simulators"));
-                            ((ArrayNode) it.the("NetworkPolicy", "simulators").at("/spec/egress"))
-                                    .removeAll();
-                            // Both name the gateway.
-                            var arguments =
-                                    (ArrayNode)
-                                            it.the("StatefulSet", "simulators")
-                                                    .at(CONTAINER + "/args");
-                            arguments.remove(6);
-                            arguments.remove(4);
+                            it.remove(it.the("Pod", "winemall-test"));
                         },
                         "Deployment/gateway does not listen on 8080, as its settings say"),
                 fault(
                         "a Service of no port",
-                        "separate",
+                        TRIAL,
                         it ->
                                 it.the("Service", "postgres")
                                         .object("/spec/ports/0")
@@ -119,23 +102,15 @@ class PlantedFaultsTest {
                         "Service/postgres sends to port sql of StatefulSet/postgres, where nothing listens"),
                 fault(
                         "a route to nowhere",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("HTTPRoute", "shop")
                                         .object("/spec/rules/0/backendRefs/0")
                                         .put("port", 80),
                         "HTTPRoute/shop leads to gateway:80, which is not there"),
                 fault(
-                        "an ingress to nowhere",
-                        "separate",
-                        it ->
-                                it.the("Ingress", "winemall")
-                                        .object("/spec/rules/0/http/paths/0/backend/service")
-                                        .put("name", "door"),
-                        "Ingress/winemall leads to door:\"http\", which is not there"),
-                fault(
                         "a monitor of no port",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("PodMonitor", "gateway")
                                         .object("/spec/podMetricsEndpoints/0")
@@ -144,7 +119,7 @@ class PlantedFaultsTest {
                 // References
                 fault(
                         "a missing Secret",
-                        "separate",
+                        TRIAL,
                         it ->
                                 reference(
                                                 it,
@@ -155,7 +130,7 @@ class PlantedFaultsTest {
                         "Deployment/order-orchestrator reads Secret/revisor, which does not exist"),
                 fault(
                         "a key that is not there",
-                        "production",
+                        OPERATORS,
                         it ->
                                 reference(
                                                 it,
@@ -163,59 +138,53 @@ class PlantedFaultsTest {
                                                 "order-service",
                                                 "WINEMALL_FIRSTCOME_RECEIPTKEY")
                                         .put("key", "receipts"),
-                        "Deployment/order-service reads receipts of Secret/order-service, which has no such key"),
+                        "Deployment/order-service reads receipts of Secret/winemall, which has no such key"),
                 fault(
-                        "a certificate of no user",
-                        "production",
-                        it -> it.remove(it.the("KafkaUser", "keda")),
-                        "TriggerAuthentication/kafka reads Secret/kafka-keda, which does not exist",
-                        "TriggerAuthentication/kafka reads Secret/kafka-keda, which does not exist"),
+                        "a certificate that is not mounted",
+                        OWN_SERVERS,
+                        it -> container(it, "Deployment", "gateway", "").remove("volumeMounts"),
+                        "Deployment/gateway reads /etc/winemall/redis/ca.crt, which is not mounted"),
                 fault(
                         "a missing ConfigMap",
-                        "separate",
-                        it ->
-                                it.the("StatefulSet", "valkey")
-                                        .object(POD + "/volumes/0/configMap")
-                                        .put("name", "valkey"),
-                        "StatefulSet/valkey reads ConfigMap/valkey, which does not exist"),
+                        TRIAL,
+                        it -> it.remove(it.the("ConfigMap", "postgres-databases")),
+                        "StatefulSet/postgres reads ConfigMap/postgres-databases, which does not exist"),
                 // Settings
                 fault(
                         "a setting there is not",
-                        "separate",
-                        it ->
-                                settings(it, "order-service")
-                                        .put("WINEMALL_ORDERS_PAYMENTWINDWO", "5m"),
+                        TRIAL,
+                        it -> set(it, "order-service", "WINEMALL_ORDERS_PAYMENTWINDWO", "5m"),
                         "Deployment/order-service sets WINEMALL_ORDERS_PAYMENTWINDWO, which is no setting"),
                 fault(
                         "a setting of another service",
-                        "separate",
-                        it -> settings(it, "order-service").put("WINEMALL_MAIL_LEASE", "x"),
+                        TRIAL,
+                        it -> set(it, "order-service", "WINEMALL_MAIL_LEASE", "x"),
                         "Deployment/order-service sets WINEMALL_MAIL_LEASE, which is no setting"),
                 fault(
                         "an invalid certificate bundle",
-                        "production",
+                        OPERATORS,
                         it ->
-                                settings(it, "kafka")
-                                        .put("SPRING_SSL_BUNDLE_PEM_KAFKA_KEYSTORE_CERT", "x"),
-                        "Deployment/coupon-service sets invalid certificate bundles: The elements [spring.ssl.bundle.pem.kafka.keystore.cert] were left unbound.",
-                        "Deployment/notification-service sets invalid certificate bundles: The elements [spring.ssl.bundle.pem.kafka.keystore.cert] were left unbound.",
-                        "Deployment/order-orchestrator sets invalid certificate bundles: The elements [spring.ssl.bundle.pem.kafka.keystore.cert] were left unbound.",
-                        "Deployment/order-service sets invalid certificate bundles: The elements [spring.ssl.bundle.pem.kafka.keystore.cert] were left unbound.",
-                        "Deployment/product-service sets invalid certificate bundles: The elements [spring.ssl.bundle.pem.kafka.keystore.cert] were left unbound.",
+                                set(
+                                        it,
+                                        "user-service",
+                                        "SPRING_SSL_BUNDLE_PEM_KAFKA_KEYSTORE_CERT",
+                                        "x"),
                         "Deployment/user-service sets invalid certificate bundles: The elements [spring.ssl.bundle.pem.kafka.keystore.cert] were left unbound."),
                 fault(
                         "a provider on its own machine",
-                        "separate",
-                        it -> {
-                            settings(it, "order-service").remove("WINEMALL_PAYMENTS_PROVIDER_URL");
-                            it.remove(it.the("NetworkPolicy", "to-the-payment-provider"));
-                            ((ArrayNode) it.the("NetworkPolicy", "simulators").at("/spec/ingress"))
-                                    .remove(2);
-                        },
+                        OWN_SERVERS,
+                        it ->
+                                it.services()
+                                        .forEach(service ->
+                                                set(
+                                                        it,
+                                                        service.module(),
+                                                        "WINEMALL_PAYMENTS_PROVIDER_KIND",
+                                                        "SIMULATOR")),
                         "Deployment/order-service leaves winemall.payments.provider.url at http://127.0.0.1:8091, which is its own machine"),
                 fault(
                         "instances that migrate",
-                        "separate",
+                        TRIAL,
                         it ->
                                 variable(it, "Deployment", "user-service", "WINEMALL_MIGRATIONS")
                                         .put("value", "run"),
@@ -223,12 +192,12 @@ class PlantedFaultsTest {
                 // Kafka
                 fault(
                         "a topic that is missing",
-                        "production",
+                        OPERATORS,
                         it -> it.remove(it.the("KafkaTopic", "product.commands.stock.dlt")),
                         "KafkaTopic/product.commands.stock.dlt is missing"),
                 fault(
                         "an unused topic",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("KafkaTopic", "order.entries")
                                         .object("/metadata")
@@ -237,7 +206,7 @@ class PlantedFaultsTest {
                         "KafkaTopic/order.entry is unused"),
                 fault(
                         "a topic that goes with its broker",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("KafkaTopic", "order.events")
                                         .object("/spec")
@@ -245,17 +214,17 @@ class PlantedFaultsTest {
                         "KafkaTopic/order.events may be lost with a broker, or be read only"),
                 fault(
                         "a right that is missing",
-                        "production",
+                        OPERATORS,
                         it -> operations(it, "product-service", "product.events").remove(1),
                         "KafkaUser/product-service may not Write product.events"),
                 fault(
                         "a right too many",
-                        "production",
+                        OPERATORS,
                         it -> operations(it, "product-service", "product.events").add("Read"),
                         "KafkaUser/product-service may Read product.events, and does not"),
                 fault(
                         "another service's consumers",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("KafkaUser", "user-service")
                                         .object("/spec/authorization/acls/0/resource")
@@ -263,7 +232,7 @@ class PlantedFaultsTest {
                         "KafkaUser/user-service may read as [order-service.], and is user-service.*"),
                 fault(
                         "a service Kafka does not know",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("KafkaUser", "coupon-service")
                                         .object("/metadata")
@@ -273,76 +242,56 @@ class PlantedFaultsTest {
                 // Images
                 fault(
                         "whatever is newest",
-                        "separate",
+                        TRIAL,
                         it ->
                                 container(it, "StatefulSet", "postgres", "")
                                         .put("image", "postgres:latest"),
                         "StatefulSet/postgres runs postgres:latest, which has no fixed tag"),
                 fault(
                         "an unknown image",
-                        "separate",
+                        TRIAL,
                         it ->
                                 container(it, "StatefulSet", "simulators", "")
                                         .put("image", "ghcr.io/winemall/inside:1.0.0"),
                         "StatefulSet/simulators runs ghcr.io/winemall/inside, which is not built here"),
                 fault(
                         "another service's image",
-                        "separate",
+                        TRIAL,
                         it ->
                                 container(it, "Deployment", "gateway", "")
                                         .put("image", "ghcr.io/winemall/user-service:1.0.0"),
                         "Deployment/gateway runs ghcr.io/winemall/user-service"),
                 fault(
-                        "a migration of the last release",
-                        "separate",
-                        it ->
-                                container(it, "Job", "order-service-migration.1.0.0", "")
-                                        .put("image", "ghcr.io/winemall/order-service:1.0.1"),
-                        "Job/order-service-migration.1.0.0 is not named order-service-migration.1.0.1, as its version is"),
-                fault(
-                        "a version too long for a Job",
-                        "separate",
-                        it -> {
-                            var commit = "0123456789abcdef0123456789abcdef01234567";
-                            container(it, "Job", "product-service-migration.1.0.0", "")
-                                    .put("image", "ghcr.io/winemall/product-service:" + commit);
-                            it.the("Job", "product-service-migration.1.0.0")
-                                    .object("/metadata")
-                                    .put("name", "product-service-migration." + commit);
-                        },
-                        "Job/product-service-migration.0123456789abcdef0123456789abcdef01234567 has a name no Job may have"),
-                fault(
                         "a service without its migration",
-                        "separate",
-                        it -> it.remove(it.the("Job", "order-service-migration.1.0.0")),
+                        TRIAL,
+                        it ->
+                                it.all()
+                                        .removeIf(job ->
+                                                job.name().startsWith("order-service-migration-")),
                         "no Job migrates order-service"),
                 // Calls
                 fault(
                         "a call without an egress policy",
-                        "separate",
-                        it -> it.remove(it.the("NetworkPolicy", "to-the-mailbox")),
+                        TRIAL,
+                        it -> rules(it, "notification-service", "egress").removeIf(names("8025")),
                         "Deployment/notification-service asks StatefulSet/simulators on 8025, and no policy lets it send that"),
                 fault(
                         "a call without an ingress policy",
-                        "separate",
-                        it -> it.remove(it.the("NetworkPolicy", "from-simulators")),
+                        TRIAL,
+                        it -> rules(it, "gateway", "ingress/0/from").removeIf(names("simulators")),
                         "StatefulSet/simulators asks Deployment/gateway on 8080, and no policy lets that be heard"),
                 fault(
                         "a service that may not ask itself",
-                        "separate",
+                        TRIAL,
                         it ->
-                                ((ArrayNode)
-                                                it.the("NetworkPolicy", "notification-service")
-                                                        .at("/spec/ingress/0/from"))
-                                        .remove(2),
+                                rules(it, "notification-service", "ingress/0/from")
+                                        .removeIf(names("notification-service")),
                         "Deployment/notification-service asks Deployment/notification-service on 8086, and no policy lets that be heard"),
                 fault(
-                        "an unused egress policy",
-                        "separate",
+                        "an unused ingress policy",
+                        TRIAL,
                         it ->
-                                ((ArrayNode)
-                                                it.the("NetworkPolicy", "from-simulators")
-                                                        .at("/spec/ingress/0/from"))
+                                rules(it, "gateway", "ingress/0/from")
                                         .addObject()
                                         .putObject("podSelector")
                                         .putObject("matchLabels")
@@ -350,103 +299,89 @@ class PlantedFaultsTest {
                         "StatefulSet/kafka may be heard by Deployment/gateway on 8080, and does not ask it"),
                 fault(
                         "a way to anybody",
-                        "separate",
+                        TRIAL,
                         it ->
-                                it.the("NetworkPolicy", "to-the-mailbox")
+                                it.the("NetworkPolicy", "simulators")
                                         .object("/spec/egress/0")
                                         .remove("to"),
-                        "Deployment/notification-service may leave its namespace, and does not",
-                        "Deployment/notification-service may leave the cluster, and does not"),
+                        "StatefulSet/simulators may leave on port 8080, and does not"),
                 fault(
                         "an unknown host",
-                        "separate",
+                        TRIAL,
                         it ->
-                                settings(it, "product-service")
-                                        .put(
-                                                "WINEMALL_REPLENISHMENT_FACTORY_URL",
-                                                "http://factory:8090"),
+                                set(
+                                        it,
+                                        "product-service",
+                                        "WINEMALL_REPLENISHMENT_FACTORY_URL",
+                                        "http://factory:8090"),
                         "Deployment/product-service asks factory, which is unknown",
                         "Deployment/product-service may be heard by StatefulSet/simulators on 8090, and does not ask it",
                         "Deployment/product-service may send to StatefulSet/simulators on 8090, and does not ask it"),
                 fault(
-                        "no default policy",
-                        "separate",
-                        it -> it.remove(it.the("NetworkPolicy", "deny-all")),
-                        "Job/coupon-service-migration.1.0.0: no policy restricts its ingress",
-                        "Job/notification-service-migration.1.0.0: no policy restricts its ingress",
-                        "Job/order-orchestrator-migration.1.0.0: no policy restricts its ingress",
-                        "Job/order-service-migration.1.0.0: no policy restricts its ingress",
-                        "Job/product-service-migration.1.0.0: no policy restricts its ingress",
-                        "Job/user-service-migration.1.0.0: no policy restricts its ingress"),
+                        "a pod without a policy",
+                        TRIAL,
+                        it -> {
+                            it.the("Pod", "winemall-test").object("/metadata").remove("labels");
+                            it.the("Pod", "winemall-test")
+                                    .object("/spec/containers/0")
+                                    .remove("command");
+                        },
+                        "Pod/winemall-test leaves on port 53, and no policy lets it",
+                        "Pod/winemall-test: no policy restricts its egress",
+                        "Pod/winemall-test: no policy restricts its ingress"),
                 fault(
                         "a door to the outside",
-                        "production",
+                        OPERATORS,
                         it ->
-                                ((ArrayNode)
-                                                it.the("NetworkPolicy", "to-the-outside")
-                                                        .at(
-                                                                "/spec/podSelector/matchExpressions/0/values"))
-                                        .add("user-service"),
-                        "Deployment/user-service may leave the cluster, and does not"),
+                                rules(it, "user-service", "egress")
+                                        .addObject()
+                                        .putArray("ports")
+                                        .addObject()
+                                        .put("port", 443),
+                        "Deployment/user-service may leave on port 443, and does not"),
                 fault(
                         "an external provider without an egress policy",
-                        "production",
-                        it ->
-                                ((ArrayNode)
-                                                it.the("NetworkPolicy", "to-the-outside")
-                                                        .at(
-                                                                "/spec/podSelector/matchExpressions/0/values"))
-                                        .remove(0),
-                        "Deployment/order-service leaves the cluster, and no policy lets it"),
+                        OPERATORS,
+                        it -> rules(it, "order-service", "egress").removeIf(names("443")),
+                        "Deployment/order-service leaves on port 443, and no policy lets it"),
                 fault(
                         "traces that do not get out",
-                        "production",
-                        it -> it.remove(it.the("NetworkPolicy", "to-the-collector")),
-                        Stream.of(
-                                        "coupon-service",
-                                        "gateway",
-                                        "notification-service",
-                                        "order-orchestrator",
-                                        "order-service",
-                                        "product-service",
-                                        "user-service")
-                                .map(it ->
-                                        "Deployment/%s leaves its namespace, and no policy lets it"
-                                                .formatted(it))
-                                .toArray(String[]::new)),
+                        OPERATORS,
+                        it -> rules(it, "gateway", "egress").removeIf(names("4318")),
+                        "Deployment/gateway leaves on port 4318, and no policy lets it"),
                 // Scaling
                 fault(
-                        "a scaler that finds no Kafka",
-                        "production",
+                        "a scaler that finds no Prometheus",
+                        OPERATORS,
                         it ->
-                                it.the("ScaledObject", "coupon-service")
+                                it.the("ScaledObject", "gateway")
                                         .object("/spec/triggers/0/metadata")
-                                        .put("bootstrapServers", "winemall-kafka-bootstrap:9093"),
-                        "ScaledObject/coupon-service is scaled by what winemall-kafka-bootstrap:9093 says, which is not found from another namespace"),
+                                        .put("serverAddress", "http://prometheus:9090"),
+                        "ScaledObject/gateway asks http://prometheus:9090, which is not found from another namespace"),
                 fault(
-                        "the lag of an unknown consumer",
-                        "production",
+                        "an unknown metric",
+                        OPERATORS,
                         it ->
-                                it.the("ScaledObject", "coupon-service")
+                                it.the("ScaledObject", "gateway")
                                         .object("/spec/triggers/0/metadata")
-                                        .put("consumerGroup", "coupon-service.coupons"),
-                        "ScaledObject/coupon-service looks at coupon-service.coupons on coupon.commands, which is no consumer"),
+                                        .put("query", "max(winemall_rush_visitors{})"),
+                        "ScaledObject/gateway looks at winemall_rush_visitors, which is no metric"),
                 fault(
                         "more instances than partitions",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("ScaledObject", "order-service")
                                         .object("/spec")
                                         .put("maxReplicaCount", 25),
-                        "ScaledObject/order-service: more instances than order.outcomes has partitions"),
+                        "ScaledObject/order-service: more instances than its topics have partitions"),
                 fault(
                         "two who say how many",
-                        "production",
+                        OPERATORS,
                         it -> it.the("Deployment", "gateway").object("/spec").put("replicas", 2),
                         "Deployment/gateway says how many there are, and so does its scaler"),
                 fault(
                         "a missing scale target",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("ScaledObject", "gateway")
                                         .object("/spec/scaleTargetRef")
@@ -454,27 +389,16 @@ class PlantedFaultsTest {
                         "ScaledObject/gateway scales door, which is not there"),
                 // Alerts
                 fault(
-                        "an alert that was changed here only",
-                        "production",
-                        it ->
-                                it.the("PrometheusRule", "winemall")
-                                        .object("/spec/groups/0/rules/0")
-                                        .put("for", "1h"),
-                        "PrometheusRule/winemall is not what deploy/monitoring/alerts.yaml says"),
-                fault(
                         "a service without an alert",
-                        "production",
-                        it -> {
-                            var rule = it.the("PrometheusRule", "winemall");
-                            var alert = rule.object("/spec/groups/5/rules/1");
-                            var expression = alert.path("expr").asText();
-                            alert.put("expr", expression.replace("gateway", "door"));
-                        },
-                        "PrometheusRule/winemall does not miss gateway",
-                        "PrometheusRule/winemall is not what deploy/monitoring/alerts.yaml says"),
+                        OPERATORS,
+                        it ->
+                                it.the("PodMonitor", "gateway")
+                                        .object("/spec/podMetricsEndpoints/0/relabelings/0")
+                                        .put("replacement", "shop/gateway"),
+                        "PrometheusRule/winemall does not miss gateway"),
                 fault(
                         "an alert without a runbook section",
-                        "production",
+                        OPERATORS,
                         it ->
                                 it.the("PrometheusRule", "platform")
                                         .object("/spec/groups/0/rules/0")
@@ -483,8 +407,11 @@ class PlantedFaultsTest {
     }
 
     private static Arguments fault(
-            String name, String overlay, Consumer<Manifests> fault, String... complaints) {
-        return Arguments.of(overlay, Named.of(name, fault), List.of(complaints));
+            String name,
+            Installation installation,
+            Consumer<Manifests> fault,
+            String... complaints) {
+        return Arguments.of(installation, Named.of(name, fault), List.of(complaints));
     }
 
     private static ObjectNode container(
@@ -492,14 +419,21 @@ class PlantedFaultsTest {
         return manifests.the(kind, name).object(CONTAINER + pointer);
     }
 
-    /// A ConfigMap by its name without the content hash.
-    private static ObjectNode settings(Manifests manifests, String name) {
-        return manifests
-                .all("ConfigMap")
-                .filter(it -> it.name().matches(name + "-[a-z0-9]{10}"))
-                .findFirst()
-                .orElseThrow()
-                .object("/data");
+    /// The last variable of a name counts.
+    private static void set(Manifests manifests, String service, String variable, String value) {
+        container(manifests, "Deployment", service, "")
+                .withArrayProperty("env")
+                .addObject()
+                .put("name", variable)
+                .put("value", value);
+    }
+
+    private static ArrayNode rules(Manifests manifests, String policy, String pointer) {
+        return (ArrayNode) manifests.the("NetworkPolicy", policy).at("/spec/" + pointer);
+    }
+
+    private static Predicate<JsonNode> names(String text) {
+        return node -> node.toString().contains(text);
     }
 
     private static ObjectNode reference(

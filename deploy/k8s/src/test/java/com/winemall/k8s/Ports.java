@@ -120,38 +120,20 @@ final class Ports implements Check {
     }
 
     private static Stream<Backend> backends(Manifests manifests) {
-        var routes =
-                manifests
-                        .all("HTTPRoute")
-                        .flatMap(route ->
-                                route.elements("/spec/rules")
-                                        .flatMap(rule -> rule.path("backendRefs").valueStream())
-                                        .map(it ->
-                                                new Backend(
-                                                        route,
-                                                        it.path("name").asText(),
-                                                        it.path("port"))));
-        var ingresses =
-                manifests
-                        .all("Ingress")
-                        .flatMap(ingress ->
-                                ingress.elements("/spec/rules")
-                                        .flatMap(rule -> rule.at("/http/paths").valueStream())
-                                        .map(path -> path.at("/backend/service"))
-                                        .map(it ->
-                                                new Backend(
-                                                        ingress,
-                                                        it.path("name").asText(),
-                                                        it.at("/port/name"))));
-        return Stream.concat(routes, ingresses);
+        return manifests
+                .all("HTTPRoute")
+                .flatMap(route ->
+                        route.elements("/spec/rules")
+                                .flatMap(rule -> rule.path("backendRefs").valueStream())
+                                .map(it ->
+                                        new Backend(
+                                                route, it.path("name").asText(), it.path("port"))));
     }
 
     private static boolean exists(Manifests manifests, Backend backend) {
         return manifests.find("Service", backend.service()).stream()
                 .flatMap(service -> service.elements("/spec/ports"))
-                .anyMatch(port ->
-                        port.path("name").equals(backend.port())
-                                || port.path("port").equals(backend.port()));
+                .anyMatch(port -> port.path("port").equals(backend.port()));
     }
 
     private record Backend(Resource from, String service, JsonNode port) {}

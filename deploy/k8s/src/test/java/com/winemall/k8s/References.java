@@ -1,9 +1,6 @@
 package com.winemall.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,13 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Every referenced ConfigMap, Secret and key exists: as a resource here, created by an operator,
-/// or created by the script for the small cluster's secrets.
+/// Every referenced ConfigMap, Secret and key exists, as a resource or because an operator creates
+/// it. Every file that a variable names is mounted.
 final class References implements Check {
 
-    private static final Pattern MADE_BY_SCRIPT =
-            Pattern.compile("^secret (\\S+)(.*)$", Pattern.MULTILINE);
-    private static final Pattern KEY = Pattern.compile("\"([a-z.-]+)=");
+    private static final Pattern FILE = Pattern.compile("(?:file:|sslrootcert=)([^&]+)");
 
     @Override
     public List<String> complaints(Manifests manifests) {
@@ -36,20 +31,39 @@ final class References implements Check {
                         if (isUseOfSecret(resource, path)) {
                             check(resource, "Secret", node, secrets, complaints);
                         }
-                        if (path.endsWith("/configMapRef") || path.endsWith("/configMap")) {
+                        if (path.endsWith("/configMap")) {
                             check(resource, "ConfigMap", node, settings, complaints);
                         }
                     });
         }
+        manifests.workloads().forEach(workload -> files(workload, complaints));
         return complaints;
+    }
+
+    private static void files(Workload workload, List<String> complaints) {
+        Set<String> mounted = new HashSet<>();
+        for (var mount : workload.container().path("volumeMounts")) {
+            for (var volume : workload.pod().path("volumes")) {
+                if (volume.path("name").equals(mount.path("name"))) {
+                    volume.findValuesAsText("path")
+                            .forEach(file ->
+                                    mounted.add(mount.path("mountPath").asText() + "/" + file));
+                }
+            }
+        }
+        workload.variables().values().stream()
+                .flatMap(value -> FILE.matcher(value).results())
+                .map(it -> it.group(1))
+                .filter(file -> !mounted.contains(file))
+                .forEach(file ->
+                        complaints.add(
+                                "%s reads %s, which is not mounted".formatted(workload, file)));
     }
 
     private static boolean isUseOfSecret(Resource resource, String path) {
         return path.endsWith("/secretKeyRef")
-                || path.matches(".*/envFrom/\\d+/secretRef")
                 || path.matches(".*/volumes/\\d+/secret")
-                || (resource.kind().equals("TriggerAuthentication")
-                        && path.matches("/spec/secretTargetRef/\\d+"))
+                || path.endsWith("/passwordSecret")
                 || (resource.kind().equals("ObjectStore") && path.matches(".*/s3Credentials/\\w+"));
     }
 
@@ -80,18 +94,14 @@ final class References implements Check {
 
     private static Map<String, Set<String>> secrets(Manifests manifests) {
         var secrets = new HashMap<String, Set<String>>();
-        manifests
-                .all("ExternalSecret")
-                .forEach(external ->
-                        secrets.put(external.at("/spec/target/name").asText(), keys(external)));
+        for (var secret : manifests.all("Secret").toList()) {
+            var values = secret.at(secret.tree().has("data") ? "/data" : "/stringData");
+            secrets.put(secret.name(), Resource.texts(values).keySet());
+        }
         manifests
                 .all("Cluster")
-                .forEach(cluster -> {
-                    secrets.put(
-                            cluster.name() + "-app",
-                            Set.of("username", "password", "uri", "jdbc-uri", "pgpass"));
-                    secrets.put(cluster.name() + "-ca", Set.of("ca.crt", "ca.key"));
-                });
+                .forEach(
+                        cluster -> secrets.put(cluster.name() + "-ca", Set.of("ca.crt", "ca.key")));
         manifests
                 .all("Kafka")
                 .forEach(kafka -> {
@@ -112,37 +122,6 @@ final class References implements Check {
                                                     "user.p12",
                                                     "user.password")));
                 });
-        if (manifests.all("ExternalSecret").findAny().isEmpty()) {
-            madeByScript(secrets);
-        }
         return secrets;
-    }
-
-    /// A template's keys replace the fetched ones.
-    private static Set<String> keys(Resource external) {
-        var template = external.at("/spec/target/template/data");
-        var keys = new HashSet<String>();
-        if (template.isMissingNode()) {
-            external.elements("/spec/data").forEach(it -> keys.add(it.path("secretKey").asText()));
-        } else {
-            keys.addAll(Resource.texts(template).keySet());
-        }
-        return keys;
-    }
-
-    private static void madeByScript(Map<String, Set<String>> secrets) {
-        try {
-            var script = Files.readString(Project.K8S.resolve("overlays/small/secrets"));
-            MADE_BY_SCRIPT
-                    .matcher(script)
-                    .results()
-                    .forEach(call -> {
-                        var keys = new HashSet<String>();
-                        KEY.matcher(call.group(2)).results().forEach(it -> keys.add(it.group(1)));
-                        secrets.put(call.group(1), keys);
-                    });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/// A resource of a rendered overlay.
+/// A resource of an installation.
 record Resource(ObjectNode tree) {
 
     String kind() {

@@ -1,15 +1,18 @@
 package com.winemall.k8s;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
-/// Services that scale by consumer lag name one of their consumers, have no more instances than
-/// partitions, and no fixed number of replicas. KEDA runs in another namespace.
+/// A service that KEDA scales has no fixed number of replicas, and no more instances than
+/// partitions. Its metrics exist, and KEDA finds Prometheus from its own namespace.
 final class Scaling implements Check {
 
+    private static final Pattern METRIC = Pattern.compile("\\w+(?=\\{)");
+
     private final Shop shop;
+    private final String alerts = Shop.read(Project.ROOT.resolve("deploy/monitoring/alerts.yaml"));
 
     Scaling(Shop shop) {
         this.shop = shop;
@@ -18,56 +21,49 @@ final class Scaling implements Check {
     @Override
     public List<String> complaints(Manifests manifests) {
         List<String> complaints = new ArrayList<>();
-        manifests
-                .all("ScaledObject")
-                .forEach(scaled -> {
-                    var name = scaled.at("/spec/scaleTargetRef/name").asText();
-                    var target = manifests.find("Deployment", name);
-                    if (target.isEmpty()) {
-                        complaints.add("%s scales %s, which is not there".formatted(scaled, name));
-                        return;
-                    }
-                    if (!target.get().at("/spec/replicas").isMissingNode()) {
-                        complaints.add(
-                                target.get() + " says how many there are, and so does its scaler");
-                    }
-                    scaled.elements("/spec/triggers")
-                            .flatMap(trigger -> asked(trigger.path("metadata")))
-                            .filter(address -> !address.contains(".svc:"))
-                            .forEach(address ->
-                                    complaints.add(
-                                            "%s is scaled by what %s says, which is not found from another namespace"
-                                                    .formatted(scaled, address)));
-                    scaled.elements("/spec/triggers")
-                            .filter(trigger -> trigger.path("type").asText().equals("kafka"))
-                            .forEach(trigger -> {
-                                var topic = trigger.at("/metadata/topic").asText();
-                                var group = trigger.at("/metadata/consumerGroup").asText();
-                                if (shop.service(name).kafka().hears().stream()
-                                        .noneMatch(it ->
-                                                it.topic().equals(topic)
-                                                        && it.group().equals(group))) {
-                                    complaints.add(
-                                            "%s looks at %s on %s, which is no consumer"
-                                                    .formatted(scaled, group, topic));
-                                }
-                                var partitions =
-                                        manifests.find("KafkaTopic", topic).stream()
-                                                .mapToInt(it -> it.at("/spec/partitions").asInt())
-                                                .sum();
-                                if (scaled.at("/spec/maxReplicaCount").asInt() > partitions) {
-                                    complaints.add(
-                                            "%s: more instances than %s has partitions"
-                                                    .formatted(scaled, topic));
-                                }
-                            });
-                });
+        for (var scaled : manifests.all("ScaledObject").toList()) {
+            instances(manifests, scaled, complaints);
+            scaled.tree().findValuesAsText("serverAddress").stream()
+                    .filter(address -> !address.contains(".svc:"))
+                    .forEach(address ->
+                            complaints.add(
+                                    "%s asks %s, which is not found from another namespace"
+                                            .formatted(scaled, address)));
+            scaled.tree().findValuesAsText("query").stream()
+                    .flatMap(query -> METRIC.matcher(query).results().map(MatchResult::group))
+                    .filter(metric -> !exists(metric))
+                    .forEach(metric ->
+                            complaints.add(
+                                    "%s looks at %s, which is no metric"
+                                            .formatted(scaled, metric)));
+        }
         return complaints;
     }
 
-    private static Stream<String> asked(JsonNode trigger) {
-        return Stream.of("bootstrapServers", "serverAddress")
-                .filter(trigger::has)
-                .map(name -> trigger.get(name).asText());
+    private void instances(Manifests manifests, Resource scaled, List<String> complaints) {
+        var name = scaled.at("/spec/scaleTargetRef/name").asText();
+        var target = manifests.find("Deployment", name);
+        if (target.isEmpty()) {
+            complaints.add("%s scales %s, which is not there".formatted(scaled, name));
+            return;
+        }
+        if (!target.get().at("/spec/replicas").isMissingNode()) {
+            complaints.add(target.get() + " says how many there are, and so does its scaler");
+        }
+        var partitions =
+                shop.service(name).kafka().hears().stream()
+                        .flatMap(it -> manifests.find("KafkaTopic", it.topic()).stream())
+                        .mapToInt(topic -> topic.at("/spec/partitions").asInt())
+                        .max();
+        if (scaled.at("/spec/maxReplicaCount").asInt() > partitions.orElse(Integer.MAX_VALUE)) {
+            complaints.add(scaled + ": more instances than its topics have partitions");
+        }
+    }
+
+    /// A library's metric counts if an alert uses it, because the alerts are tested against a
+    /// running mall.
+    private boolean exists(String metric) {
+        return shop.services().stream().anyMatch(it -> it.meters().contains(metric))
+                || Pattern.compile("\\b" + metric + "\\b").matcher(alerts).find();
     }
 }

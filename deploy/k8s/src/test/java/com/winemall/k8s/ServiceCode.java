@@ -8,6 +8,7 @@ import com.winemall.starter.calls.ShopService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.StringEntry;
 import java.lang.constant.ClassDesc;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,8 @@ import java.util.regex.Pattern;
 /// @param port of the service
 /// @param database of the service, or empty
 /// @param settings all its settings
-/// @param loopback settings with a default on localhost, and that default
+/// @param defaults the values in its files, and the defaults of our own settings
+/// @param meters the texts in its classes that can name a metric, in the spelling of Prometheus
 /// @param asks the services that it calls
 /// @param kafka its use of Kafka; none for the gateway
 record ServiceCode(
@@ -36,7 +38,8 @@ record ServiceCode(
         int port,
         String database,
         SettingNames settings,
-        Map<String, String> loopback,
+        Map<String, String> defaults,
+        Set<String> meters,
         Set<String> asks,
         KafkaUse kafka) {
 
@@ -63,7 +66,8 @@ record ServiceCode(
                 Integer.parseInt(values.get("server.port")),
                 values.getOrDefault("winemall.database", ""),
                 settings(values, metadata),
-                loopback(values, metadata),
+                defaults(values, metadata),
+                meters(classes),
                 asks(name, isService, classes),
                 KafkaUse.of(name, classes));
     }
@@ -93,25 +97,36 @@ record ServiceCode(
         return new SettingNames(names, maps);
     }
 
-    /// The default inside a placeholder counts as default of the setting.
-    private static Map<String, String> loopback(
+    /// Returns the settings with a default on localhost, which may be inside a placeholder.
+    Map<String, String> loopback() {
+        Map<String, String> loopback = new TreeMap<>(defaults);
+        loopback.values().removeIf(value -> !LOOPBACK.matcher(value).find());
+        return loopback;
+    }
+
+    private static Map<String, String> defaults(
             Map<String, String> values, List<JsonNode> metadata) {
-        Map<String, String> loopback = new TreeMap<>();
-        values.forEach((name, value) -> {
-            if (LOOPBACK.matcher(value).find()) {
-                loopback.put(name, value);
-            }
-        });
+        Map<String, String> defaults = new TreeMap<>(values);
         for (var property : metadata) {
             var name = property.path("name").asText();
-            var value = property.path("defaultValue").asText();
-            if (name.startsWith("winemall.")
-                    && !values.containsKey(name)
-                    && LOOPBACK.matcher(value).find()) {
-                loopback.put(name, value);
+            if (name.startsWith("winemall.")) {
+                defaults.putIfAbsent(name, property.path("defaultValue").asText());
             }
         }
-        return loopback;
+        return defaults;
+    }
+
+    private static Set<String> meters(Path classes) {
+        Set<String> meters = new TreeSet<>();
+        for (var model : KafkaUse.models(classes)) {
+            for (var entry : model.constantPool()) {
+                if (entry instanceof StringEntry text
+                        && text.stringValue().startsWith("winemall.")) {
+                    meters.add(text.stringValue().replace('.', '_'));
+                }
+            }
+        }
+        return meters;
     }
 
     /// A service calls each [ShopService] that its code names, and all of them if it lists them.

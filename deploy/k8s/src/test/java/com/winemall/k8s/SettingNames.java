@@ -22,8 +22,11 @@ final class SettingNames {
                         .collect(Collectors.toUnmodifiableSet());
     }
 
+    /// The OpenTelemetry library reads the variables that begin with `OTEL_`.
     boolean knows(String variable) {
-        return variables.contains(variable) || maps.stream().anyMatch(variable::startsWith);
+        return variables.contains(variable)
+                || variable.startsWith("OTEL_")
+                || maps.stream().anyMatch(variable::startsWith);
     }
 
     /// Spring Boot's rule: dots become underscores, dashes are removed.

@@ -1,12 +1,9 @@
 package com.winemall.k8s;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.winemall.settings.KnownSettings;
 import com.winemall.settings.Providers;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
@@ -15,9 +12,6 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.core.env.MutablePropertySources;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /// Every variable of a service is one of its settings, or one of those that all services share. No
 /// address keeps its default on localhost.
@@ -25,18 +19,9 @@ final class Settings implements Check {
 
     private static final String MIGRATIONS = "WINEMALL_MIGRATIONS";
 
-    /// Only used inside other variables.
-    private static final String PART = "VALKEY_PASSWORD";
-
-    /// Read by the OpenTelemetry library.
-    private static final String TELEMETRY = "OTEL_";
-
     /// A default on localhost that applies if the setting before it is missing.
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{([a-z.-]+):[^}]*(127\\.0\\.0\\.1|localhost)[^}]*}");
-
-    /// Only a shop with the payment simulator needs this address.
-    private static final String SIMULATOR_URL = "winemall.payments.provider.url";
 
     private static final KnownSettings KNOWN = new KnownSettings();
 
@@ -54,72 +39,50 @@ final class Settings implements Check {
                 .filter(workload -> workload.isService() || workload.isMigration())
                 .forEach(workload -> {
                     var service = shop.service(workload.module());
-                    workload.containers()
-                            .map(manifests::variables)
-                            .forEach(variables -> {
-                                unknown(manifests, workload, service, variables, complaints);
-                                bundles(workload, variables, complaints);
-                                if (workload.isService()) {
-                                    left(workload, service, variables, complaints);
-                                }
-                                migrations(workload, service, variables, complaints);
-                            });
+                    var variables = workload.variables();
+                    unknown(manifests, workload, service, complaints);
+                    bundles(workload, complaints);
+                    if (workload.isService()) {
+                        left(workload, service, variables, complaints);
+                    }
+                    migrations(workload, service, variables, complaints);
                 });
-        manifests
-                .workloads()
-                .filter(Workload::isAllInOne)
-                .forEach(workload ->
-                        workload.containers()
-                                .flatMap(it -> manifests.variables(it).keySet().stream())
-                                .filter(name ->
-                                        !name.equals(PART)
-                                                && !isOfOneDatabase(name)
-                                                && !KNOWN.knows(name))
-                                .filter(name ->
-                                        shop.services().stream()
-                                                .noneMatch(it -> it.settings().knows(name)))
-                                .forEach(name -> complaints.add(noSetting(workload, name))));
         return complaints;
     }
 
-    /// Such as `ORDERS_PASSWORD`, which the setting of all services refers to.
-    private boolean isOfOneDatabase(String name) {
-        return shop.services().stream()
-                .map(ServiceCode::database)
-                .filter(database -> !database.isEmpty())
-                .anyMatch(database -> name.startsWith(database.toUpperCase(Locale.ROOT) + "_"));
-    }
-
-    private static String noSetting(Workload workload, String name) {
-        return "%s sets %s, which is no setting".formatted(workload, name);
-    }
-
     private static void unknown(
-            Manifests manifests,
-            Workload workload,
-            ServiceCode service,
-            Map<String, JsonNode> variables,
-            List<String> complaints) {
-        variables.keySet().stream()
-                .filter(name -> !name.equals(PART) && !name.startsWith(TELEMETRY))
-                .filter(name -> !service.settings().knows(name))
-                .filter(name -> !(manifests.sharedSettings().has(name) && KNOWN.knows(name)))
-                .forEach(name -> complaints.add(noSetting(workload, name)));
+            Manifests manifests, Workload workload, ServiceCode service, List<String> complaints) {
+        for (var name : workload.variables().keySet()) {
+            var stopsTheStart = name.startsWith("WINEMALL_") && !KNOWN.knows(name);
+            var isRead =
+                    service.settings().knows(name)
+                            || isSecretOf(service, name)
+                            || isShared(manifests, name);
+            if (stopsTheStart || !isRead) {
+                complaints.add("%s sets %s, which is no setting".formatted(workload, name));
+            }
+        }
+    }
+
+    private static boolean isSecretOf(ServiceCode service, String name) {
+        return KNOWN.all().stream()
+                .anyMatch(
+                        it -> it.secretOf().contains(service.name()) && it.variable().equals(name));
+    }
+
+    private static boolean isShared(Manifests manifests, String name) {
+        return KNOWN.knows(name)
+                && manifests.services().stream().allMatch(it -> it.variables().containsKey(name));
     }
 
     /// Certificate bundles are not in the metadata, so they are bound like in the service.
-    private static void bundles(
-            Workload workload, Map<String, JsonNode> variables, List<String> complaints) {
-        var sources = new MutablePropertySources();
-        Map<String, Object> texts = new HashMap<>();
-        variables.forEach((name, value) -> texts.put(name, value.asText()));
-        sources.addFirst(new SystemEnvironmentPropertySource("systemEnvironment", texts));
-        var binder = new Binder(ConfigurationPropertySources.from(sources));
+    private static void bundles(Workload workload, List<String> complaints) {
         try {
-            binder.bind(
-                    "spring.ssl",
-                    Bindable.of(SslProperties.class),
-                    new NoUnboundElementsBindHandler(BindHandler.DEFAULT));
+            Binder.get(workload.environment())
+                    .bind(
+                            "spring.ssl",
+                            Bindable.of(SslProperties.class),
+                            new NoUnboundElementsBindHandler(BindHandler.DEFAULT));
         } catch (BindException e) {
             complaints.add(
                     "%s sets invalid certificate bundles: %s"
@@ -130,14 +93,14 @@ final class Settings implements Check {
     private static void left(
             Workload workload,
             ServiceCode service,
-            Map<String, JsonNode> variables,
+            Map<String, String> variables,
             List<String> complaints) {
         service.loopback()
                 .forEach((name, value) -> {
                     var isItself = value.contains(":" + service.port());
-                    var isUnused = name.equals(SIMULATOR_URL) && !simulatesPayments(variables);
+
                     if (!isItself
-                            && !isUnused
+                            && !isUnused(workload, name)
                             && !variables.containsKey(SettingNames.variable(name))
                             && !placeholderIsSet(value, variables)) {
                         complaints.add(
@@ -147,12 +110,21 @@ final class Settings implements Check {
                 });
     }
 
-    static boolean simulatesPayments(Map<String, JsonNode> variables) {
-        var kind = variables.get(SettingNames.variable(Providers.PAYMENTS));
-        return kind != null && kind.asText().equals("SIMULATOR");
+    private static boolean isUnused(Workload workload, String address) {
+        return switch (address) {
+            case "winemall.payments.provider.url" ->
+                    Providers.of(workload.environment()).payments() != Providers.Payments.SIMULATOR;
+            // A shop needs no factory, but one with the simulators has to use theirs.
+            case "winemall.replenishment.factory.url" ->
+                    Providers.of(workload.environment()).mail() != Providers.Mail.SIMULATOR;
+            case "spring.data.redis.host" ->
+                    workload.variables().keySet().stream()
+                            .anyMatch(name -> name.matches("SPRING_DATA_REDIS_.+_NODES"));
+            default -> false;
+        };
     }
 
-    private static boolean placeholderIsSet(String value, Map<String, JsonNode> variables) {
+    private static boolean placeholderIsSet(String value, Map<String, String> variables) {
         return PLACEHOLDER
                 .matcher(value)
                 .results()
@@ -162,10 +134,9 @@ final class Settings implements Check {
     private static void migrations(
             Workload workload,
             ServiceCode service,
-            Map<String, JsonNode> variables,
+            Map<String, String> variables,
             List<String> complaints) {
-        var given = variables.get(MIGRATIONS);
-        var has = given == null ? "" : given.asText();
+        var has = variables.getOrDefault(MIGRATIONS, "");
         var needs = workload.isMigration() ? "only" : service.database().isEmpty() ? "" : "await";
         if (!has.equals(needs)) {
             complaints.add("%s has %s=%s and needs %s".formatted(workload, MIGRATIONS, has, needs));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +42,34 @@ record Shop(List<ServiceCode> services, Set<String> images) {
                 .filter(service -> service.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(name + " is no service"));
+    }
+
+    /// Returns the values that may name what a workload calls. All services get the same
+    /// `settings`, so a value counts only for a service that reads it.
+    List<String> addresses(Workload workload) {
+        var variables = workload.variables();
+        List<String> addresses = new ArrayList<>();
+        if (workload.isService()) {
+            var service = service(workload.module());
+            for (var other : services) {
+                var address =
+                        variables.remove(
+                                SettingNames.variable(
+                                        "winemall.services." + other.name() + ".address"));
+                if (address != null && service.asks().contains(other.name())) {
+                    addresses.add(address);
+                }
+            }
+            variables.keySet().removeIf(name -> !service.settings().knows(name));
+            // Only browsers call it.
+            variables.remove("WINEMALL_SHOP_URL");
+        }
+        variables.forEach((name, value) -> {
+            var port =
+                    name.endsWith("_HOST") ? variables.get(name.replace("_HOST", "_PORT")) : null;
+            addresses.add(port == null ? value : value + ":" + port);
+        });
+        return addresses;
     }
 
     /// Every topic there has to be: those of `libs/contracts`, and the dead-letter topics.

@@ -3,7 +3,12 @@ package com.winemall.k8s;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /// A resource with pods, or one from which an operator creates pods.
 ///
@@ -19,6 +24,35 @@ record Workload(Resource resource, Map<String, String> labels, JsonNode pod, boo
 
     Stream<JsonNode> containers() {
         return pod.path("containers").valueStream();
+    }
+
+    /// Each of the chart's pods has one container.
+    JsonNode container() {
+        return containers().findFirst().orElseThrow();
+    }
+
+    /// Returns the container's variables. A value from a Secret is written as `<secret/key>`.
+    Map<String, String> variables() {
+        Map<String, String> variables = new TreeMap<>();
+        for (var variable : container().path("env")) {
+            var secret = variable.at("/valueFrom/secretKeyRef");
+            var reference =
+                    "<%s/%s>".formatted(secret.path("name").asText(), secret.path("key").asText());
+            variables.put(variable.path("name").asText(), variable.path("value").asText(reference));
+        }
+        return variables;
+    }
+
+    /// Returns the variables as Spring Boot sees them.
+    Environment environment() {
+        var environment = new AbstractEnvironment() {};
+        environment
+                .getPropertySources()
+                .addFirst(
+                        new SystemEnvironmentPropertySource(
+                                "systemEnvironment", Map.copyOf(variables())));
+        ConfigurationPropertySources.attach(environment);
+        return environment;
     }
 
     Stream<JsonNode> ports() {
@@ -41,11 +75,6 @@ record Workload(Resource resource, Map<String, String> labels, JsonNode pod, boo
 
     boolean isMigration() {
         return "migration".equals(labels.get("app.kubernetes.io/component"));
-    }
-
-    /// Whether it runs all services in one process.
-    boolean isAllInOne() {
-        return module().equals("all-in-one");
     }
 
     /// The module that the image contains.

@@ -22,7 +22,10 @@ class ContainerImagesTest {
 
     @Test
     void the_tests_use_the_images_of_compose_and_kubernetes() throws IOException {
-        var images = find("image: (?:\\$\\{\\w+:-)?(" + IMAGE + ")", manifests());
+        var images =
+                find(
+                        "(?:image|postgres|kafka|valkey): (?:\\$\\{\\w+:-)?(" + IMAGE + ")",
+                        manifests());
 
         assertThat(images).containsExactlyInAnyOrder(POSTGRES, KAFKA, VALKEY);
     }
@@ -34,7 +37,7 @@ class ContainerImagesTest {
         assertThat(versions).map(version -> "postgres:" + version).containsExactly(POSTGRES);
     }
 
-    /// In production Strimzi runs Kafka, in a version that may differ from that of the image.
+    /// In the examples Strimzi runs Kafka, in a version that may differ from that of the image.
     @Test
     void the_workflow_tests_on_each_version_of_kafka_that_is_deployed() throws IOException {
         var ofStrimzi = find("(?s)\nkind: Kafka\n.*?\n    version: (\\S+)", manifests());
@@ -60,7 +63,7 @@ class ContainerImagesTest {
 
     private static String manifests() throws IOException {
         var all = new StringBuilder();
-        for (var directory : Set.of("deploy/compose", "deploy/k8s/rendered")) {
+        for (var directory : Set.of("deploy/compose", "deploy/k8s/chart", "deploy/k8s/examples")) {
             try (var files = Files.newDirectoryStream(ROOT.resolve(directory), "*.yaml")) {
                 for (var file : files) {
                     all.append(Files.readString(file));
