@@ -15,7 +15,7 @@ spec:
 {{ include "winemall.trialServer" (list $shop "simulators" 10001 "1Gi") }}
       containers:
         - name: simulators
-          image: {{ include "winemall.image" (list $shop "simulators") }}
+          image: {{ $shop.trialImages.simulators | default (include "winemall.image" (list $shop "simulators")) }}
           args:
             - --data=/data
             - --listen=0.0.0.0
