@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +64,8 @@ final class Feed {
         return until != null && now.isBefore(until);
     }
 
-    Set<CustomerId> subscribers() {
-        return subscribers.keySet();
+    int subscriberCount() {
+        return subscribers.size();
     }
 
     synchronized void offer(CustomerUpdate update) {

@@ -35,7 +35,7 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
         this.reader = new OrderReader(orders, settings, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
-                        () -> open.stream().mapToInt(feed -> feed.subscribers().size()).sum())
+                        () -> open.stream().mapToInt(Feed::subscriberCount).sum())
                 .description("customers whose changes are sent to a gateway")
                 .register(meters);
     }
@@ -81,9 +81,11 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
         }
     }
 
+    /// Closes the feeds. Each gateway then reconnects, gets the current orders, and tells its pages
+    /// to read their queue positions and coupons again, which this class cannot read.
     @Override
     public void resync() {
-        open.forEach(feed -> reader.requestAll(feed.subscribers()));
+        open.forEach(Feed::close);
     }
 
     @Override

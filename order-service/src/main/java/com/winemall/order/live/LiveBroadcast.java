@@ -7,7 +7,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Sends updates to all instances, which forward them to the customers' open pages. A lost update
-/// is not repeated; clients get the current state when they connect.
+/// is not repeated; [Feeds#resync] makes the pages read the current state.
 @Component
 public class LiveBroadcast implements NotificationListener {
 

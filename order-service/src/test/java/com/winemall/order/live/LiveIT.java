@@ -267,7 +267,7 @@ class LiveIT {
     }
 
     @Test
-    void notifications_missed_while_listen_was_disconnected_are_sent_afterwards() {
+    void changes_missed_while_listen_was_disconnected_are_sent_on_the_next_feed() throws Exception {
         var page = open();
         var order = shop.placed();
         page.awaitFrame("order", changedElsewhere(shop.placed()), "STOCK_OUT");
@@ -289,7 +289,20 @@ class LiveIT {
                 .query((_, _) -> true)
                 .list();
 
-        page.awaitFrame("order", order, "STOCK_OUT");
+        assertThat(page.closed()).isEqualTo(1001);
+        open().awaitFrame("order", order, "STOCK_OUT");
+    }
+
+    /// The gateway's `WebSocketIT` shows that its pages get `resync` after that.
+    @Test
+    void the_feed_is_closed_when_another_instance_dies_with_unsent_updates() throws Exception {
+        var feed = open();
+
+        jdbc.sql("select pg_notify('heartbeat', 'ALIVE for-the-last-time')")
+                .query((_, _) -> true)
+                .list();
+
+        assertThat(feed.closed()).isEqualTo(1001);
     }
 
     // Helpers.

@@ -11,7 +11,7 @@ final class Heartbeats implements NotificationListener {
     static final String CHANNEL = "heartbeat";
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /// An instance that was only slow costs the others one needless reading of their state.
+    /// An instance that was only slow causes one needless [NotificationListener#resync].
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
     private final String self;
