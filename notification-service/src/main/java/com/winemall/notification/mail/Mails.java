@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class Mails {
 
     /// The kinds that say "Please complete your payment", as an SQL list.
-    public static final String REQUESTS_TO_PAY = "'ORDER_ACCEPTED', 'RESERVATION_SERVED'";
+    private static final String REQUESTS_TO_PAY = "'ORDER_ACCEPTED', 'RESERVATION_SERVED'";
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
@@ -70,12 +70,7 @@ public class Mails {
                                wanted.told_version, wanted.customer_id, wanted.address,
                                wanted.language,
                                case when c.has_left then %s else wanted.facts end,
-                               case when (wanted.expires_at is not null or wanted.kind in (%s))
-                                         and exists (select 1
-                                                     from settled_cause s
-                                                     where s.cause = wanted.cause
-                                                       and (wanted.expires_at is not null or not s.payable))
-                                    then 'WITHDRAWN'
+                               case when %s then 'WITHDRAWN'
                                     when wanted.address is not null then 'PENDING'
                                     when c.id is null then 'WAITING_FOR_ADDRESS'
                                     when c.has_left then 'RECIPIENT_LEFT'
@@ -119,7 +114,8 @@ public class Mails {
                         on conflict on constraint mail_once_for_cause_and_addressee do nothing
                         returning id
                         """
-                                .formatted(MailRetention.IMPERSONAL_FACTS, REQUESTS_TO_PAY))
+                                .formatted(
+                                        MailRetention.IMPERSONAL_FACTS, isSettled("wanted", "0")))
                 .param("ids", texts(mails, Mail::id))
                 .param("kinds", texts(mails, Mail::kind))
                 .param("causes", texts(mails, Mail::cause))
@@ -169,14 +165,31 @@ public class Mails {
                         update mail
                         set status = 'WITHDRAWN', claim = null
                         where cause = any(:causes::text[])
-                          and (expires_at is not null or not :payable and kind in (%s) and sent_count = 0)
+                          and %s
                           and handed_at is null
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
                         """
-                                .formatted(REQUESTS_TO_PAY))
+                                .formatted(endsWithCause("mail", "sent_count", ":payable")))
                 .param("payable", payable)
                 .param("causes", texts(causes, cause -> cause))
                 .update();
+    }
+
+    /// Returns the SQL condition that a mail is obsolete because its cause is settled. The first
+    /// part spares most kinds of mail the lookup.
+    public static String isSettled(String mail, String sentCount) {
+        return "%s and exists (select 1 from settled_cause s where s.cause = %s.cause and %s)"
+                .formatted(
+                        endsWithCause(mail, sentCount, "false"),
+                        mail,
+                        endsWithCause(mail, sentCount, "s.payable"));
+    }
+
+    /// Settling a cause withdraws its reminders. If the order can no longer be paid, it also
+    /// withdraws the requests to pay that were never sent. All arguments are SQL.
+    private static String endsWithCause(String mail, String sentCount, String payable) {
+        return "(%s.expires_at is not null or not %s and %s.kind in (%s) and %s = 0)"
+                .formatted(mail, payable, mail, REQUESTS_TO_PAY, sentCount);
     }
 
     /// Holds back the unsent requests to pay while their customers are on the provider's page.

@@ -125,14 +125,7 @@ class MailClaims {
                             select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
                                    c.unconfirmed,
                                    case when c.has_left then 'RECIPIENT_LEFT'
-                                        when m.expires_at <= now()
-                                             or (m.expires_at is not null
-                                                 or m.kind in (%4$s) and m.sent_count = 0)
-                                                and exists (select 1
-                                                            from settled_cause s
-                                                            where s.cause = m.cause
-                                                              and (m.expires_at is not null or not s.payable))
-                                        then 'WITHDRAWN'
+                                        when m.expires_at <= now() or %4$s then 'WITHDRAWN'
                                         when m.cause like '%%/queue/%%'
                                              and exists (select 1
                                                          from mail earlier, mail later
@@ -189,7 +182,7 @@ class MailClaims {
                                         LATER_OUTDATES_EARLIER,
                                         MailPriority.RANKS,
                                         MailRetention.WITHOUT_ADDRESS,
-                                        Mails.REQUESTS_TO_PAY))
+                                        Mails.isSettled("m", "m.sent_count")))
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
                 .param("max", max)
