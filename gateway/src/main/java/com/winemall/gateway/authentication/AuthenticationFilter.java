@@ -104,17 +104,11 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                     PublicPaths.include(exchange.getRequest())
                             ? chain.filter(exchange)
                             : problems.write(
-                                    exchange, GatewayProblem.UNAUTHENTICATED, "Log in first");
+                                    exchange, GatewayProblem.UNAUTHENTICATED, Anonymous.REFUSAL);
             case InvalidToken _ ->
-                    problems.write(
-                            exchange,
-                            GatewayProblem.UNAUTHENTICATED,
-                            "The access token is invalid or expired");
+                    problems.write(exchange, GatewayProblem.UNAUTHENTICATED, InvalidToken.REFUSAL);
             case CrossSiteRequest _ ->
-                    problems.write(
-                            exchange,
-                            GatewayProblem.FORBIDDEN,
-                            "Cookies are accepted only with requests from the shop's own pages");
+                    problems.write(exchange, GatewayProblem.FORBIDDEN, CrossSiteRequest.REFUSAL);
             case KeysUnavailable _ -> problems.unavailable(exchange);
         };
     }

@@ -15,13 +15,23 @@ public sealed interface Identity {
     }
 
     /// There is no token.
-    record Anonymous() implements Identity {}
+    record Anonymous() implements Identity {
+
+        public static final String REFUSAL = "Log in first";
+    }
 
     /// The token is expired, revoked, malformed, or signed by another party.
-    record InvalidToken() implements Identity {}
+    record InvalidToken() implements Identity {
+
+        public static final String REFUSAL = "The access token is invalid or expired";
+    }
 
     /// The token is in a cookie, but another site started the request.
-    record CrossSiteRequest() implements Identity {}
+    record CrossSiteRequest() implements Identity {
+
+        public static final String REFUSAL =
+                "Cookies are accepted only with requests from the shop's own pages";
+    }
 
     /// There are no keys to check the token with.
     record KeysUnavailable() implements Identity {}

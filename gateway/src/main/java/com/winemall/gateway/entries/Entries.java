@@ -86,7 +86,7 @@ public class Entries {
             @Nullable String ticket) {
         var kind = PoolKind.of(path).orElse(null);
         if (token == null) {
-            return refuse(sender, GatewayProblem.UNAUTHENTICATED, "Log in first");
+            return refuse(sender, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REFUSAL);
         }
         if (kind == null || !isPlain(key) || !isPlain(ticket)) {
             return refuse(
@@ -144,9 +144,7 @@ public class Entries {
         if (client.customer() == null) {
             return Mono.just(
                     new Outcome.Refused(
-                            GatewayProblem.UNAUTHENTICATED,
-                            "The access token is invalid or expired",
-                            null));
+                            GatewayProblem.UNAUTHENTICATED, Identity.InvalidToken.REFUSAL, null));
         }
         if (waiting.entry().isTooLarge()) {
             var detail = "The body, the key or the ticket is too long for an entry";

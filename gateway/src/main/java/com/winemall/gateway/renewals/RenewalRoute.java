@@ -2,6 +2,7 @@ package com.winemall.gateway.renewals;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.gateway.authentication.Identity;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.Budget;
@@ -61,9 +62,7 @@ class RenewalRoute implements DirectRoute {
             return exchange.tooManyRequests(delay);
         }
         if (!exchange.isSameOrigin()) {
-            return exchange.refuse(
-                    GatewayProblem.FORBIDDEN,
-                    "Cookies are accepted only with requests from the shop's own pages");
+            return exchange.refuse(GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REFUSAL);
         }
         var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
         if (token == null || !TOKEN.matcher(token).matches()) {

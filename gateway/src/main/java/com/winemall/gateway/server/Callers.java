@@ -48,15 +48,16 @@ public class Callers {
                                 isPublic
                                         ? then.serve(null)
                                         : exchange.refuse(
-                                                GatewayProblem.UNAUTHENTICATED, "Log in first");
+                                                GatewayProblem.UNAUTHENTICATED,
+                                                Identity.Anonymous.REFUSAL);
                         case Identity.InvalidToken _ ->
                                 exchange.refuse(
                                         GatewayProblem.UNAUTHENTICATED,
-                                        "The access token is invalid or expired");
+                                        Identity.InvalidToken.REFUSAL);
                         case Identity.CrossSiteRequest _ ->
                                 exchange.refuse(
                                         GatewayProblem.FORBIDDEN,
-                                        "Cookies are accepted only with requests from the shop's own pages");
+                                        Identity.CrossSiteRequest.REFUSAL);
                         case Identity.KeysUnavailable _ -> exchange.unavailable();
                     };
                 });
