@@ -753,17 +753,7 @@ class AdmissionServiceIT {
         var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, false, 0, opening, null));
         var people = people(3);
         for (var person : people) {
-            var arrival =
-                    new Arrival(
-                            person,
-                            UUID.randomUUID(),
-                            null,
-                            1,
-                            false,
-                            null,
-                            null,
-                            null,
-                            Duration.ofMinutes(1));
+            var arrival = arrival(person, null, null, Duration.ofMinutes(1));
             assertThat(decide(service, pool, arrival))
                     .isInstanceOfSatisfying(
                             AdmissionResult.InLottery.class,
@@ -788,8 +778,7 @@ class AdmissionServiceIT {
     }
 
     private static Arrival arrivedAt(UUID person, Instant at) {
-        return new Arrival(
-                person, UUID.randomUUID(), null, 1, false, null, null, at, Lottery.WINDOW_MIN);
+        return arrival(person, null, at, Lottery.WINDOW_MIN);
     }
 
     @Test

@@ -286,7 +286,7 @@ class LotteryIT {
     }
 
     private Arrival arrival(UUID person, Instant at) {
-        return new Arrival(person, UUID.randomUUID(), null, 1, false, null, wave, at, WINDOW);
+        return TestPools.arrival(person, wave, at, WINDOW);
     }
 
     private void releaseFirst() {

@@ -5,6 +5,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.pool.Wave;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +39,12 @@ final class TestPools {
 
     static Arrival arrival(UUID person, @Nullable String request, int quantity) {
         return new Arrival(person, UUID.randomUUID(), request, quantity, null, null);
+    }
+
+    static Arrival arrival(
+            UUID person, @Nullable Wave wave, @Nullable Instant at, Duration lotteryWindow) {
+        return new Arrival(
+                person, UUID.randomUUID(), null, 1, false, null, wave, at, lotteryWindow);
     }
 
     /// Repeats an arrival, as a gateway does, until it is decided or has waited two seconds for its

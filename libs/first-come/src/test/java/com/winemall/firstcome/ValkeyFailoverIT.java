@@ -9,7 +9,6 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
-import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.postgres.JdbcPools;
@@ -229,19 +228,7 @@ class ValkeyFailoverIT {
 
         private AdmissionResult enter(UUID person, @Nullable Wave wave, Instant at) {
             return whenAvailable(() ->
-                    TestPools.decide(
-                            service,
-                            pool,
-                            new Arrival(
-                                    person,
-                                    UUID.randomUUID(),
-                                    null,
-                                    1,
-                                    false,
-                                    null,
-                                    wave,
-                                    at,
-                                    WINDOW)));
+                    TestPools.decide(service, pool, TestPools.arrival(person, wave, at, WINDOW)));
         }
 
         /// Repeats a request for as long as it would get 503. Any other failure fails the test.

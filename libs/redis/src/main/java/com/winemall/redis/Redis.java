@@ -158,6 +158,7 @@ public final class Redis implements SmartLifecycle {
                 fresh.retire();
             }
         } catch (RuntimeException e) {
+            // No failure may end the watchdog, because nothing else would reconnect.
             if (oldOneWorks) {
                 log.atDebug().setCause(e).log("Redis connection not renewed; keeping the old one");
             } else {

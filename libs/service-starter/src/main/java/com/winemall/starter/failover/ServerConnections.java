@@ -92,8 +92,7 @@ final class ServerConnections extends AbstractDriverBasedDataSource {
                         socket -> {
                             sockets.add(socket);
                             // The pool opens one connection at a time, so a login that hangs at the
-                            // old
-                            // server has to be ended, too.
+                            // old server has to be ended, too.
                             servers.put(socket, lastServer);
                         });
         try (var statement = connection.createStatement();
