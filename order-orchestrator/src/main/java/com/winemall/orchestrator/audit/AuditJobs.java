@@ -32,6 +32,13 @@ class AuditJobs {
                 .update();
     }
 
+    /// Returns whether a run has the lease, so that [#claim] would find nothing.
+    boolean isLeased() {
+        return jdbc.sql("select leased_until > now() from shop_audit")
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Claims an audit that was left unfinished, is requested, follows a rewind or is due. That
     /// after a rewind keeps a distance from the last run, because it is repeated until all services
     /// answer.

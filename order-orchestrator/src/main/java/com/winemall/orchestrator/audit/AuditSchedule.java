@@ -65,7 +65,7 @@ class AuditSchedule {
 
     @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
     void runIfDue() {
-        if (token.isAvailable()) {
+        if (token.isAvailable() && !jobs.isLeased()) {
             var timing = audit.timing();
             jobs.claim(settings.isOn(), timing).ifPresent(job -> run(job, timing));
         }

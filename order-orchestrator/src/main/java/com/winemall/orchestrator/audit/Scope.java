@@ -35,9 +35,7 @@ sealed interface Scope {
     /// Whether the run is sure to find this violation again if it is still there. It may have
     /// passed the subject of a finding that another run has made meanwhile.
     default boolean covers(Finding finding) {
-        return knows(finding.ruleId(), finding.subject())
-                && (!(this instanceof Changes changes)
-                        || changes.suspects().contains(finding.subject()));
+        return knows(finding.ruleId(), finding.subject());
     }
 
     record Everything(Instant startedAt, List<Finding> unresolved, Set<NoticedRewind> rewinds)
@@ -45,5 +43,11 @@ sealed interface Scope {
 
     /// @param suspects the subjects of the open findings, which need not have changed
     record Changes(Instant startedAt, Instant since, Set<UUID> suspects, List<Finding> unresolved)
-            implements Scope {}
+            implements Scope {
+
+        @Override
+        public boolean covers(Finding finding) {
+            return suspects.contains(finding.subject()) && Scope.super.covers(finding);
+        }
+    }
 }

@@ -260,10 +260,7 @@ class AuditScheduleIT {
             await().untilAsserted(
                             () -> assertThat(results.latest().percentDone()).isBetween(1, 99));
             passes(AuditJobs.LEASE);
-            await().until(() ->
-                    jdbc.sql("select leased_until > now() from shop_audit")
-                            .query(Boolean.class)
-                            .single());
+            await().until(jobs::isLeased);
             assertThat(jobs.claim(true, QUIET)).isEmpty();
         } finally {
             answer.complete(true);

@@ -274,21 +274,9 @@ class ShopAuditIT {
                 new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
 
         clock.advance(Duration.ofMinutes(1));
-        var early =
-                shopAudit()
-                        .runInBackground(
-                                () -> "Bearer of the auditor",
-                                progress.everything(),
-                                AuditKind.SCHEDULED,
-                                _ -> {});
+        var early = scheduledRun();
         clock.advance(Duration.ofSeconds(121));
-        var late =
-                shopAudit()
-                        .runInBackground(
-                                () -> "Bearer of the auditor",
-                                progress.everything(),
-                                AuditKind.SCHEDULED,
-                                _ -> {});
+        var late = scheduledRun();
 
         assertThat(find(early, OUTCOME_HAS_MAIL).holds()).isTrue();
         assertThat(find(early, copied).holds()).isTrue();
@@ -583,6 +571,15 @@ class ShopAuditIT {
                 .filter(it -> it.subject().equals(id))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private List<Check> scheduledRun() {
+        return shopAudit()
+                .runInBackground(
+                        () -> "Bearer of the auditor",
+                        progress.everything(),
+                        AuditKind.SCHEDULED,
+                        _ -> {});
     }
 
     private ShopAudit shopAudit() {
