@@ -14,9 +14,11 @@ import com.winemall.order.settings.SettingsForms.RegionForm;
 import com.winemall.order.settings.SettingsForms.TimesToPayForm;
 import com.winemall.order.settings.SettingsForms.VatForm;
 import com.winemall.order.settings.SettingsHistory.SettingsChange;
+import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
+import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -26,9 +28,11 @@ import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import java.time.Clock;
-import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -40,6 +44,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class SettingsController {
 
+    private final Rewinds rewinds;
     private final SettingsCopy copy;
     private final SaveSettingsHandler saving;
     private final SettingsHistory history;
@@ -47,11 +52,13 @@ class SettingsController {
     private final Clock clock;
 
     SettingsController(
+            Rewinds rewinds,
             SettingsCopy copy,
             SaveSettingsHandler saving,
             SettingsHistory history,
             SettingsRules rules,
             Clock clock) {
+        this.rewinds = rewinds;
         this.copy = copy;
         this.saving = saving;
         this.history = history;
@@ -147,7 +154,7 @@ class SettingsController {
                 SectionName.TERMS,
                 now ->
                         new LegalTexts(
-                                edit.value().after(now.texts().terms(), today(now)),
+                                nextVersion(edit.value(), now.texts().terms(), now.zone()),
                                 now.texts().privacy()));
         return find();
     }
@@ -162,7 +169,7 @@ class SettingsController {
                 now ->
                         new LegalTexts(
                                 now.texts().terms(),
-                                edit.value().after(now.texts().privacy(), today(now))));
+                                nextVersion(edit.value(), now.texts().privacy(), now.zone())));
         return find();
     }
 
@@ -180,8 +187,13 @@ class SettingsController {
         return find();
     }
 
-    private LocalDate today(ShopSettings settings) {
-        return LocalDate.ofInstant(clock.instant(), settings.zone());
+    private LegalText nextVersion(LegalTextForm form, @Nullable LegalText last, ZoneId zone) {
+        var now = LocalDateTime.ofInstant(clock.instant(), zone);
+        var midnight = now.toLocalDate().atStartOfDay(zone).toInstant();
+        boolean mayHaveLostOne =
+                rewinds.mayHaveUnnoticedLoss()
+                        || rewinds.readLastNoticedAt().filter(midnight::isBefore).isPresent();
+        return form.after(last, now, mayHaveLostOne);
     }
 
     /// @param lastChanges one for each section that was ever saved. The other sections have the

@@ -30,8 +30,9 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
@@ -143,7 +144,10 @@ final class SettingsForms {
             implements TextForm {
 
         /// Returns the next version, or the last one if the wording is the same.
-        LegalText after(@Nullable LegalText last, LocalDate today) {
+        ///
+        /// @param mayHaveLostOne whether the database may have lost a version of today. Mails and
+        ///   caches still know its name, so the new name also gets the time of day.
+        LegalText after(@Nullable LegalText last, LocalDateTime now, boolean mayHaveLostOne) {
             var text = text();
             if (last != null && last.text().equals(text)) {
                 return last;
@@ -155,8 +159,10 @@ final class SettingsForms {
                                             Stream.of(last.version()),
                                             last.earlierVersions().stream())
                                     .toList();
+            var today = now.toLocalDate();
             long number = earlier.stream().filter(it -> it.startsWith(today + ".")).count() + 1;
-            return new LegalText(today + "." + number, earlier, text);
+            var time = mayHaveLostOne ? now.format(DateTimeFormatter.ofPattern("-HHmmss")) : "";
+            return new LegalText(today + "." + number + time, earlier, text);
         }
     }
 

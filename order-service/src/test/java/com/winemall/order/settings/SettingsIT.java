@@ -255,6 +255,25 @@ class SettingsIT {
     }
 
     @Test
+    void the_name_of_a_lost_wording_is_not_given_again() {
+        var name = "/settings/texts/terms/version";
+        var lost = save("terms", "{\"ko\":\"하나\",\"en\":\"One\"}").text(name);
+        forget_all_changes();
+
+        try {
+            jdbc.sql("select record_rewind()").query().singleRow();
+            var next = save("terms", "{\"ko\":\"둘\",\"en\":\"Two\"}").text(name);
+
+            assertThat(next).isNotEqualTo(lost);
+            assertThat(shop.visitor.asService().get("/shop-texts/TERMS/" + next).text("en"))
+                    .isEqualTo("Two");
+        } finally {
+            jdbc.sql("delete from database_rewind").update();
+            await().until(() -> !gate.isSellingStopped());
+        }
+    }
+
+    @Test
     void an_uploaded_picture_can_become_the_logo() throws IOException {
         var file = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(4, 4, BufferedImage.TYPE_INT_ARGB), "png", file);
