@@ -514,6 +514,13 @@ create table payment_difference (
 create table payment_reconciliation (due_at timestamptz not null);
 insert into payment_reconciliation (due_at) values (now() + interval '12 hours');
 
+-- How far the period that a rewind has lost is compared with the provider's ledger (ADR 68).
+create table lost_period (
+    noticed_at     timestamptz primary key,
+    compared_until timestamptz not null,
+    leased_until   timestamptz not null
+);
+
 -- Module fulfilment
 
 -- The orders whose addresses are no longer offered for new orders.

@@ -56,7 +56,7 @@ class TableOwnersTest {
                             "lot",
                             "lottery"),
                     "payments",
-                    List.of("payment_difference", "payment_reconciliation"),
+                    List.of("payment_difference", "payment_reconciliation", "lost_period"),
                     "fulfilment",
                     List.of("forgotten_address"),
                     "settings",

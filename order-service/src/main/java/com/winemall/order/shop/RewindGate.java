@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 public class RewindGate {
 
     private static final Logger log = LoggerFactory.getLogger(RewindGate.class);
-    private static final String ORDERS = "order-service";
+    static final String ORDERS = "order-service";
     private static final String PRODUCTS = "product-service";
     private static final String SAGAS = "order-orchestrator";
     private static final String COUPONS = "coupon-service";

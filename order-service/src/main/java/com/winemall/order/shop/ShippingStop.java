@@ -4,8 +4,11 @@ import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.order.NoticedRewind;
+import com.winemall.starter.rewind.Rewind;
+import com.winemall.starter.rewind.Rewinds;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -25,11 +28,13 @@ public class ShippingStop {
     /// that are still under way.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
+    private final Rewinds own;
     private final RewindGate gate;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ShippingStop(RewindGate gate, JdbcClient jdbc, Clock clock) {
+    ShippingStop(Rewinds own, RewindGate gate, JdbcClient jdbc, Clock clock) {
+        this.own = own;
         this.gate = gate;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -47,6 +52,13 @@ public class ShippingStop {
         var rewinds = unaudited();
         var limit = clock.instant().minus(GRACE);
         return rewinds.stream().allMatch(it -> it.noticedAt().isBefore(limit)) ? rewinds : Set.of();
+    }
+
+    /// Returns the rewinds of this service's database that no audit has followed yet.
+    public List<Rewind> ownUnaudited() {
+        return own.readNewestFirst().stream()
+                .takeWhile(it -> !isAudited(new NoticedRewind(RewindGate.ORDERS, it.noticedAt())))
+                .toList();
     }
 
     /// Call it in the transaction that puts the orders on hold which that audit has named.

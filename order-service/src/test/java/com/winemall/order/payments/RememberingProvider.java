@@ -277,6 +277,11 @@ public final class RememberingProvider implements PaymentProvider {
         put(order, new Books(Money.CAPTURED, 1, amount, amount, 0));
     }
 
+    /// Moves the last change of a payment to this time in the ledger.
+    public synchronized void changedAt(OrderId order, Instant at) {
+        changes.put(order, at);
+    }
+
     /// Staff refund a payment at the provider's own pages.
     public synchronized void refundByHand(OrderId order) {
         var books = booksOf(order);

@@ -13,6 +13,8 @@ import com.winemall.contracts.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.payments.reconciliation.Reconciliation;
 import com.winemall.starter.database.ServerClock;
 import com.winemall.test.Backends;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
@@ -149,6 +152,54 @@ class RewindGateIT {
         ship(order).assertProblem(409, "SHIPPING_STOPPED");
         finishAudit(timing());
         ship(order).expect(200);
+    }
+
+    @Test
+    void a_refund_that_was_lost_days_ago_holds_its_order_before_the_stop_ends(
+            @Autowired RememberingProvider provider, @Autowired Reconciliation reconciliation) {
+        var refunded = shop.paid();
+        var intact = shop.paid();
+        await().until(() ->
+                jdbc.sql(
+                                        "update payment set updated_at = now() - interval '6 days' where order_id = ? and status = 'CAPTURED'")
+                                .param(refunded.value())
+                                .update()
+                        == 1);
+        provider.refundByHand(refunded);
+        provider.changedAt(refunded, Instant.now().minus(Duration.ofHours(119)));
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(refunded.toString()));
+
+        try {
+            provider.down(true);
+            // The later, short rewind must not hide the earlier one.
+            jdbc.sql(
+                            """
+                            insert into database_rewind (lost_after, noticed_at, resolved_at, resolved_by, reason)
+                            values (now() - interval '120 hours', now() - interval '117 hours', now(), 'Ada', 'too early'),
+                                   (now() - interval '2 minutes', now() - interval '1 minute', now(), 'Ada', 'too early')
+                            """)
+                    .update();
+            reconciliation.compareLostPeriods();
+            assertThat(shop.brokenChecks()).anyMatch(it -> it.contains("still being compared"));
+
+            provider.down(false);
+            await().untilAsserted(() -> {
+                jdbc.sql("update lost_period set leased_until = now()").update();
+                reconciliation.compareLostPeriods();
+                assertThat(shop.brokenChecks()).anyMatch(it -> it.contains(refunded.toString()));
+            });
+            finishAudit(timing());
+
+            ship(intact).expect(200);
+            ship(refunded).expect(409);
+        } finally {
+            // Other tests expect the audit to hold.
+            provider.down(false);
+            provider.chargeLate(refunded, provider.booksOf(refunded).captured());
+            jdbc.sql("delete from payment_difference where order_id = ?")
+                    .param(refunded.value())
+                    .update();
+        }
     }
 
     @Test

@@ -5,7 +5,10 @@ import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.rewind.Mark.Writer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -103,12 +106,22 @@ class RewindTables {
     Optional<Rewind> open() {
         return jdbc.sql(
                         "select id, lost_after, noticed_at from database_rewind where resolved_at is null")
-                .query((row, _) ->
-                        new Rewind(
-                                row.getObject("id", UUID.class),
-                                instant(row, "lost_after"),
-                                instant(row, "noticed_at")))
+                .query((row, _) -> rewind(row))
                 .optional();
+    }
+
+    List<Rewind> newestFirst() {
+        return jdbc.sql(
+                        "select id, lost_after, noticed_at from database_rewind order by noticed_at desc")
+                .query((row, _) -> rewind(row))
+                .list();
+    }
+
+    private static Rewind rewind(ResultSet row) throws SQLException {
+        return new Rewind(
+                row.getObject("id", UUID.class),
+                instant(row, "lost_after"),
+                instant(row, "noticed_at"));
     }
 
     /// A rewind that is resolved already keeps its first resolution.

@@ -6,6 +6,7 @@ import com.winemall.starter.rewind.RewindTables.Marked;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -65,6 +66,11 @@ public class Rewinds {
     /// Reads [#lastNoticedAt] from the database.
     public Optional<Instant> readLastNoticedAt() {
         return tables.lastNoticedAt();
+    }
+
+    /// Reads all rewinds from the database, including the resolved ones.
+    public List<Rewind> readNewestFirst() {
+        return tables.newestFirst();
     }
 
     /// Returns whether the database may have a loss that is not stored as a rewind yet. It is exact

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,6 +57,10 @@ class ProviderLedger implements Comparison {
     /// More recent changes may be visible on one side only.
     private static final Duration GRACE = RULE.grace();
 
+    /// A long rewind leaves more differences than the provider can be asked about in the audit's
+    /// call.
+    private static final Duration AUDIT_RECHECK_TIME = Duration.ofSeconds(15);
+
     /// Picks the later of two entries of one payment. Money only moves from reserved to taken to
     /// returned, so the later entry is the one that is further along.
     private static final BinaryOperator<LedgerEntry> LATER =
@@ -63,6 +68,7 @@ class ProviderLedger implements Comparison {
                     Comparator.comparing(LedgerEntry::money)
                             .thenComparingLong(LedgerEntry::refunded));
 
+    private final LostPeriods lostPeriods;
     private final PaymentProvider provider;
     private final Payments payments;
     private final Refunds refunds;
@@ -74,6 +80,7 @@ class ProviderLedger implements Comparison {
     private final Clock clock;
 
     ProviderLedger(
+            LostPeriods lostPeriods,
             PaymentProvider provider,
             Payments payments,
             Refunds refunds,
@@ -83,6 +90,7 @@ class ProviderLedger implements Comparison {
             Supplier<PaymentMode> mode,
             ReconciliationSettings settings,
             Clock clock) {
+        this.lostPeriods = lostPeriods;
         this.provider = provider;
         this.payments = payments;
         this.refunds = refunds;
@@ -96,8 +104,12 @@ class ProviderLedger implements Comparison {
 
     @Override
     public Check compare() {
+        // An audit with a rule that has not run does not end the stop of shipments.
+        if (!lostPeriods.uncompared().isEmpty()) {
+            return Check.notRun(RULE, "the period that the database lost is still being compared");
+        }
         try {
-            var found = reconcile(settings.auditWindow());
+            var found = reconcile(settings.auditWindow(), AUDIT_RECHECK_TIME);
             return Check.of(
                     RULE,
                     found.stream()
@@ -111,15 +123,21 @@ class ProviderLedger implements Comparison {
     /// Compares the payments that have changed lately, and those that differed before. Stores the
     /// differences, and puts their orders on hold.
     ///
+    /// @param recheckTime bounds the time for the earlier differences. They are taken in random
+    ///   order, and those that are not reached stay as they are.
     /// @throws LedgerUnavailable if the provider does not answer
-    Collection<PaymentDifference> reconcile(Duration window) {
+    Collection<PaymentDifference> reconcile(Duration window, Duration recheckTime) {
         var now = clock.instant();
-        var before = differences.all();
+        var before = new ArrayList<>(differences.all());
+        Collections.shuffle(before);
         var found = differences(now.minus(window), now);
         List<OrderId> settled = new ArrayList<>();
+        var deadline = clock.instant().plus(recheckTime);
         for (var known : before) {
             var order = known.orderId();
-            if (!found.containsKey(order)) {
+            if (clock.instant().isAfter(deadline)) {
+                found.putIfAbsent(order, known);
+            } else if (!found.containsKey(order)) {
                 confirm(order, known.reference(), null)
                         .or(() -> payments.find(order).filter(this::hasJustChanged).map(_ -> known))
                         .ifPresentOrElse(it -> found.put(order, it), () -> settled.add(order));
@@ -128,6 +146,16 @@ class ProviderLedger implements Comparison {
         differences.store(found.values(), settled, now);
         inDoubt.holdThoseThatDiffer();
         return found.values();
+    }
+
+    /// Compares the payments of one slice of time, and stores the differences.
+    ///
+    /// @return the end of the slice
+    /// @throws LedgerUnavailable if the provider does not answer
+    Instant compareSlice(Instant from) {
+        var until = from.plus(SLICE);
+        differences.store(differences(from, until).values(), List.of(), clock.instant());
+        return until;
     }
 
     private boolean hasJustChanged(Payment payment) {

@@ -1,6 +1,7 @@
 package com.winemall.order.payments.reconciliation;
 
 import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
+import com.winemall.starter.rewind.Rewind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ public class Reconciliation {
 
     private static final Logger log = LoggerFactory.getLogger(Reconciliation.class);
 
+    private final LostPeriods lostPeriods;
     private final ProviderLedger ledger;
     private final PaymentDifferences differences;
     private final ReconciliationSettings settings;
@@ -29,10 +31,12 @@ public class Reconciliation {
     private final Clock clock;
 
     Reconciliation(
+            LostPeriods lostPeriods,
             ProviderLedger ledger,
             PaymentDifferences differences,
             ReconciliationSettings settings,
             Clock clock) {
+        this.lostPeriods = lostPeriods;
         this.ledger = ledger;
         this.differences = differences;
         this.settings = settings;
@@ -59,11 +63,37 @@ public class Reconciliation {
     }
 
     private void reconcile(Instant now) {
-        var found = ledger.reconcile(settings.window());
+        var found = ledger.reconcile(settings.window(), RETRY_DELAY);
         var next = schedule.next(now.atOffset(ZoneOffset.UTC).toZonedDateTime());
         differences.scheduleNext(Objects.requireNonNull(next).toInstant());
         (found.isEmpty() ? log.atInfo() : log.atWarn())
                 .addKeyValue("differences", found.size())
                 .log("payments compared with the provider");
+    }
+
+    /// Compares the period that a long rewind has lost, which takes more time than the audit's call
+    /// has. The next audit puts the orders that differ on hold, and none leaves before it (ADR 68).
+    @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
+    public void compareLostPeriods() {
+        try {
+            for (var rewind : lostPeriods.uncompared()) {
+                lostPeriods.claim(rewind).ifPresent(from -> compare(rewind, from));
+            }
+        } catch (LedgerUnavailable e) {
+            log.atWarn()
+                    .addKeyValue("cause", e.getMessage())
+                    .log("lost period not compared with the provider; continuing in a minute");
+        }
+    }
+
+    private void compare(Rewind rewind, Instant from) {
+        var reached = from;
+        while (reached.isBefore(rewind.noticedAt())) {
+            reached = ledger.compareSlice(reached);
+            lostPeriods.advance(rewind, reached);
+        }
+        log.atInfo()
+                .addKeyValue("rewindId", rewind.id())
+                .log("lost period compared with the provider");
     }
 }
