@@ -44,6 +44,7 @@ x-defaults: &defaults
 # WINEMALL_SERVICEKEYS is not hidden, because all services need it.
 x-no-secrets: &no-secrets
   SPRING_DATA_REDIS_PASSWORD: ""
+  SPRING_DATA_REDIS_SENTINEL_PASSWORD: ""
   WINEMALL_ADDRESSSEARCH_JUSOKEY: ""
   WINEMALL_ADMIN_PASSWORD: ""
   WINEMALL_AUDITOR_SECRET: ""
@@ -78,6 +79,8 @@ x-redis: &redis
   SPRING_DATA_REDIS_HOST: ${SPRING_DATA_REDIS_HOST:-redis}
   SPRING_DATA_REDIS_PORT: ${SPRING_DATA_REDIS_PORT:-6379}
   SPRING_DATA_REDIS_PASSWORD: ${SPRING_DATA_REDIS_PASSWORD:-${WINEMALL_REDIS_PASSWORD:?see README.md}}
+  # This has no default, because even an empty value would turn Sentinel on.
+  SPRING_DATA_REDIS_SENTINEL_PASSWORD:
 
 x-needs: &needs
   postgres: {condition: service_healthy}

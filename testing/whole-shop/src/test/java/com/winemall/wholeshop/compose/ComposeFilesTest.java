@@ -47,6 +47,8 @@ class ComposeFilesTest {
                     "order-orchestrator",
                     "notification-service",
                     "gateway");
+    private static final List<String> REDIS_CLIENTS =
+            List.of("order-service", "coupon-service", "gateway");
 
     /// Each service needs another value, so the compose files set them.
     private static final Set<String> OF_EACH_SERVICE =
@@ -103,8 +105,8 @@ class ComposeFilesTest {
                                 List.of("postgres", "order-orchestrator"),
                         "WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD",
                                 List.of("postgres", "notification-service"),
-                        "WINEMALL_REDIS_PASSWORD",
-                                List.of("order-service", "coupon-service", "gateway"));
+                        "WINEMALL_REDIS_PASSWORD", REDIS_CLIENTS,
+                        "SPRING_DATA_REDIS_SENTINEL_PASSWORD", REDIS_CLIENTS);
         append(clients.keySet().stream().map(name -> name + "=" + value(name)).toList());
 
         var containers = containers(SEPARATE);
@@ -113,6 +115,16 @@ class ComposeFilesTest {
                 assertThat(having(value(name), containers)).as(name).hasSameElementsAs(expected));
         assertThat(having(value("WINEMALL_SUPERUSER_DATABASE_PASSWORD"), containers(ONE_PROCESS)))
                 .containsExactlyInAnyOrder("postgres", "backup");
+    }
+
+    /// Spring would look for sentinels even if the password were empty.
+    @Test
+    void without_sentinels_the_clients_of_redis_get_no_password_for_them() {
+        var containers = containers(SEPARATE);
+
+        assertThat(REDIS_CLIENTS)
+                .map(client -> containers.required(client).required("environment"))
+                .noneMatch(it -> it.hasNonNull("SPRING_DATA_REDIS_SENTINEL_PASSWORD"));
     }
 
     @ParameterizedTest
