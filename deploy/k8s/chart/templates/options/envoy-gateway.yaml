@@ -85,6 +85,9 @@ spec:
     maxParallelRequests: {{ int $envoy.connectionsMax }}
     maxPendingRequests: {{ int $envoy.connectionsMax }}
   timeout:
-    # Envoy has to close an idle connection before the gateway does, or a request on it can fail.
-    http: {connectionIdleTimeout: 30s}
+    http:
+      # Envoy has to close an idle connection before the gateway does, or a request on it can fail.
+      connectionIdleTimeout: 30s
+      # A route without a request timeout would otherwise keep a stalled request for ever.
+      streamIdleTimeout: 5m
 {{- end }}
