@@ -69,15 +69,23 @@ spec:
       # Only pods of the same rollout count. The tainted nodes of a lost zone do not, so that
       # replacements start in the other zones.
       topologySpreadConstraints:
-        {{- range $key, $isRequired := dict "topology.kubernetes.io/zone" $shop.pods.requireZones "kubernetes.io/hostname" false }}
-        - topologyKey: {{ $key }}
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          whenUnsatisfiable: {{ $isRequired | ternary "DoNotSchedule" "ScheduleAnyway" }}
+          whenUnsatisfiable: {{ $shop.pods.requireZones | ternary "DoNotSchedule" "ScheduleAnyway" }}
           nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels: {{ $labels }}
           matchLabelKeys: [pod-template-hash]
-        {{- end }}
+      # This is not a second constraint, because the scheduler would ignore both on nodes without a zone.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {{ $labels }}
+                matchLabelKeys: [pod-template-hash]
       containers:
         - name: service
           image: {{ include "winemall.image" (list $shop .name) }}
