@@ -64,6 +64,9 @@ spec:
 {{ include "winemall.policy" (list $name "migration") }}
   egress:
     {{- include "winemall.toServer" . | nindent 4 }}
+    {{- range $service.egress }}
+    - {{ toJson . }}
+    {{- end }}
 {{- end }}
 {{- end }}
 ---

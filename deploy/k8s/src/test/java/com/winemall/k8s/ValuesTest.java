@@ -90,6 +90,26 @@ class ValuesTest {
                 .isEqualTo(before.workloads().map(Workload::pod).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"order-service", "order-service-migration"})
+    void an_added_rule_applies_to_a_service_and_to_its_migration(String policy) {
+        var manifests = OWN_SERVERS.render("services.order-service.egress[0].ports[0].port=6432");
+
+        assertThat(manifests.the("NetworkPolicy", policy).elements("/spec/egress"))
+                .anyMatch(rule -> rule.at("/ports/0/port").asInt() == 6432);
+    }
+
+    @Test
+    void simulators_with_an_image_of_their_own_are_not_restarted_by_an_upgrade() {
+        var image = "trialImages.simulators=simulators:1.0.0";
+        var before = TRIAL.render(image);
+
+        var after = TRIAL.render(image, "image.tag=1.1.0");
+
+        assertThat(after.the("StatefulSet", "simulators"))
+                .isEqualTo(before.the("StatefulSet", "simulators"));
+    }
+
     @Test
     void the_network_policies_can_be_turned_off() {
         assertThat(TRIAL.render("networkPolicy.enabled=false").all("NetworkPolicy")).isEmpty();
