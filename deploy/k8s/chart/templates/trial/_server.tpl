@@ -13,6 +13,8 @@ metadata:
 spec:
   serviceName: {{ $name }}
   replicas: 1
+  # By default a pod that is not ready is never replaced, so no upgrade could correct a wrong image.
+  podManagementPolicy: Parallel
   selector:
     matchLabels: {{ $labels }}
   # The secrets of the next trial would not fit these data.
