@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.SmartLifecycle;
@@ -19,6 +20,7 @@ import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.LoggingCommitCallback;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Runs one consumer, on one thread, for every [PollListener] and [RecordListener] of the service.
@@ -182,6 +184,13 @@ public final class PollConsumers implements SmartLifecycle {
     /// harmless.
     private static void setOffsetCommits(ContainerProperties settings, PollMode mode) {
         settings.setSyncCommits(false);
+        // Every rolling update rebalances the groups, and a later commit covers the same offsets.
+        var logging = new LoggingCommitCallback();
+        settings.setCommitCallback((offsets, failure) -> {
+            if (!(failure instanceof RebalanceInProgressException)) {
+                logging.onComplete(offsets, failure);
+            }
+        });
         switch (mode) {
             case IMMEDIATE -> {
                 // Polls can follow each other quickly, so their offsets are committed at an
