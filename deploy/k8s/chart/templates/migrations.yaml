@@ -23,6 +23,8 @@ spec:
 {{- $service := last . }}
 {{- $certificates := include "winemall.certificates" (pick $service "postgres") | fromYaml }}
 {{- $variables := include "winemall.postgres" $service.postgres | fromYaml }}
+{{- /* On a busy node, a login with TLS takes a Job longer than a request would wait for it. */}}
+{{- $_ := set $variables "SPRING_DATASOURCE_HIKARI_CONNECTIONTIMEOUT" "30000" }}
 {{- range $name, $value := $service.settings }}
   {{- if regexMatch "^(WINEMALL_(POSTGRES_|DATABASE$)|SPRING_(DATASOURCE|FLYWAY)_|LOGGING_STRUCTURED_)" $name }}
     {{- $_ := set $variables $name $value }}

@@ -97,10 +97,28 @@ spec:
           env:
             {{- include "winemall.env" $variables | trim | nindent 12 }}
           # The start may take ten minutes, because it includes waiting for the migration.
+          # A service connects to Kafka and Redis after its start, and answers slowly until then.
+          # The probe waits up to a minute for that, because the service also works without them.
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: http}
+            exec:
+              command:
+                - bash
+                - -c
+                - |
+                  {{- $.Files.Get "files/checks.sh" | nindent 18 }}
+                  deadline=300
+                  is_live 127.0.0.1:{{ .port }} || exit 1
+                  ((deadline = SECONDS + 60))
+                  {{- if ne .name "gateway" }}
+                  has_partitions 127.0.0.1:{{ .port }}
+                  {{- end }}
+                  {{- if .redis }}
+                  reaches_redis 127.0.0.1:{{ .metricsPort | default .port }}
+                  {{- end }}
+                  exit 0
             periodSeconds: 2
-            failureThreshold: 300
+            timeoutSeconds: 300
+            failureThreshold: 2
           livenessProbe:
             httpGet: {path: /actuator/health/liveness, port: http}
             periodSeconds: 10

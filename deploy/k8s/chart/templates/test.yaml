@@ -18,18 +18,20 @@ spec:
         - bash
         - -c
         - |
-          {{- .Files.Get "files/test.sh" | nindent 10 }}
+          {{- .Files.Get "files/checks.sh" | nindent 10 }}
+          deadline=120
+          expect() { if "${@:2}"; then echo "ok: $1"; else echo "FAILED: $1"; exit 1; fi; }
           {{- range omit $shop.services "gateway" }}
           {{- $address := printf "%s:%v" .name .port }}
-          expect "{{ .name }} reaches its database" {{ $address }} /actuator/health/readiness '^HTTP/1.. 200'
-          expect "{{ .name }} has joined a group in Kafka" {{ $address }} /actuator/prometheus '^kafka_consumer_coordinator_assigned_partitions.*} [1-9]'
+          expect "{{ .name }} reaches its database" is_ready {{ $address }}
+          expect "{{ .name }} has joined a group in Kafka" has_partitions {{ $address }}
           {{- if .redis }}
-          expect "{{ .name }} reaches Redis" {{ $address }} /actuator/prometheus '^winemall_redis_up.* 1'
+          expect "{{ .name }} reaches Redis" reaches_redis {{ $address }}
           {{- end }}
           {{- end }}
-          expect "the gateway reaches Redis" gateway:8088 /actuator/prometheus '^winemall_redis_up.* 1'
-          expect "the gateway serves the first page" gateway:8080 / '^HTTP/1.. 200'
-          expect "the gateway reaches user-service" gateway:8080 /.well-known/jwks.json '^HTTP/1.. 200'
-          expect "the gateway reaches order-service" gateway:8080 /api/fulfilment '^HTTP/1.. 200'
+          expect "the gateway reaches Redis" reaches_redis gateway:8088
+          expect "the gateway serves the first page" serves gateway:8080 /
+          expect "the gateway reaches user-service" serves gateway:8080 /.well-known/jwks.json
+          expect "the gateway reaches order-service" serves gateway:8080 /api/fulfilment
       resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 64Mi}}
       securityContext: {{ include "winemall.containerSecurity" . }}

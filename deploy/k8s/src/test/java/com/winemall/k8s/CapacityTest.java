@@ -59,6 +59,11 @@ class CapacityTest {
 
     private static int secondsToStart(JsonNode container) {
         var probe = container.path("startupProbe");
-        return probe.path("periodSeconds").asInt() * probe.path("failureThreshold").asInt();
+        // A script waits by itself, while another probe fails at once if nothing listens.
+        var attempt =
+                probe.at("/exec/command/0").asText().equals("bash")
+                        ? "timeoutSeconds"
+                        : "periodSeconds";
+        return probe.path(attempt).asInt() * probe.path("failureThreshold").asInt();
     }
 }

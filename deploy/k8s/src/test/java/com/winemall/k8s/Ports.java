@@ -13,7 +13,6 @@ final class Ports implements Check {
             List.of("startupProbe", "livenessProbe", "readinessProbe");
     private static final Map<String, String> ANSWERS =
             Map.of(
-                    "startupProbe", "/actuator/health/liveness",
                     "livenessProbe", "/actuator/health/liveness",
                     "readinessProbe", "/actuator/health/readiness");
 
@@ -63,6 +62,7 @@ final class Ports implements Check {
                                                 .formatted(workload, probe, port.asText()));
                             }
                             if (workload.isService()
+                                    && ANSWERS.containsKey(probe)
                                     && !asked.at("/httpGet/path")
                                             .asText()
                                             .equals(ANSWERS.get(probe))) {
@@ -78,6 +78,11 @@ final class Ports implements Check {
         if (workload.ports().noneMatch(it -> it.path("containerPort").asInt() == port)) {
             complaints.add(
                     "%s does not listen on %d, as its settings say".formatted(workload, port));
+        }
+        if (workload.containers()
+                .map(it -> it.at("/startupProbe/exec/command/2").asText())
+                .noneMatch(script -> script.contains("is_live 127.0.0.1:" + port))) {
+            complaints.add("%s: startupProbe does not ask on %d".formatted(workload, port));
         }
     }
 
