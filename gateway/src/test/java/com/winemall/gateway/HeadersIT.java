@@ -6,6 +6,7 @@ import com.winemall.gateway.server.MetricsServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -148,5 +149,19 @@ class HeadersIT {
                         .get("/api/products", "Origin", origin, "X-Forwarded-Proto", "https");
 
         assertThat(answer.status()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/api/advertising/unsubscribe, https://mail.example",
+        "/api/restock-subscriptions/unsubscribe, null"
+    })
+    void a_mail_program_unsubscribes_from_any_origin(String path, String origin) {
+        var answer =
+                Client.of(port).post(path + "?token=t", "Origin", origin, "Cookie", "access=a");
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("*");
+        assertThat(answer.header("Access-Control-Allow-Credentials")).isEmpty();
     }
 }

@@ -35,29 +35,35 @@ public final class PublicPaths {
             patterns("/api/users", "/api/users/confirmations");
 
     /// These paths are for logins, and for calls that have a signature instead of a token: those of
-    /// the factory, the payment provider and Amazon SES, and links in mails.
+    /// the factory, the payment provider and Amazon SES.
     private static final List<PathPattern> ANY_METHOD =
             patterns(
                     "/api/auth/**",
                     "/api/session/**",
                     "/api/factory/**",
                     "/api/payments/notifications",
-                    "/api/advertising/unsubscribe",
-                    "/api/restock-subscriptions/unsubscribe",
                     "/api/ses/notifications");
+
+    private static final List<PathPattern> UNSUBSCRIBE_LINKS =
+            patterns("/api/advertising/unsubscribe", "/api/restock-subscriptions/unsubscribe");
 
     private PublicPaths() {}
 
     public static boolean include(ServerHttpRequest request) {
         var path = request.getPath().pathWithinApplication();
         var method = request.getMethod();
-        if (matches(ANY_METHOD, path)) {
+        if (matches(ANY_METHOD, path) || isUnsubscribeLink(request)) {
             return true;
         }
         if (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) {
             return matches(GET, path) || matches(PHOTOS, path);
         }
         return method.equals(HttpMethod.POST) && matches(POST, path);
+    }
+
+    /// Whether the request follows a link in a mail, whose token is all that authorizes it.
+    public static boolean isUnsubscribeLink(ServerHttpRequest request) {
+        return matches(UNSUBSCRIBE_LINKS, request.getPath().pathWithinApplication());
     }
 
     static boolean isPhoto(ServerHttpRequest request) {

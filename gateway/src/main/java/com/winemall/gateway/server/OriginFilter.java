@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.authentication.PublicPaths;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
 import java.time.Clock;
@@ -38,6 +39,10 @@ class OriginFilter implements WebFilter {
 
     private final CorsProcessor processor = new DefaultCorsProcessor();
     private final CorsConfiguration cors = new CorsConfiguration();
+
+    /// Mail programs that run in a browser unsubscribe from their own origin (RFC 8058).
+    private final CorsConfiguration anyOrigin = new CorsConfiguration().applyPermitDefaultValues();
+
     private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
     private final ProblemWriter problems;
     private final Clock clock;
@@ -60,7 +65,8 @@ class OriginFilter implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        if (!processor.process(cors, exchange)) {
+        var rules = PublicPaths.isUnsubscribeLink(exchange.getRequest()) ? anyOrigin : cors;
+        if (!processor.process(rules, exchange)) {
             return refuse(exchange);
         }
         return CorsUtils.isPreFlightRequest(exchange.getRequest())
