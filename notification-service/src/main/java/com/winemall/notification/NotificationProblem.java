@@ -25,7 +25,8 @@ public interface NotificationProblem {
             new Problem("ANNOUNCEMENT_NOT_DRAFT", 409, "The announcement is no longer a draft");
 
     Problem NOTHING_TO_ANNOUNCE =
-            new Problem("NOTHING_TO_ANNOUNCE", 409, "The sale is over, or the wines are off sale");
+            new Problem(
+                    "NOTHING_TO_ANNOUNCE", 409, "The sale is over, or the wines are not available");
 
     Problem SELLER_INCOMPLETE =
             new Problem("SELLER_INCOMPLETE", 409, "The seller's particulars are missing");

@@ -89,7 +89,7 @@ class TellingCustomersIT {
     void plan_a_release_for_tomorrow() {
         SHOP.isDown = false;
         SHOP.wines.put(
-                wine, new WineLookup(wine, LocalizedText.of("Barolo", "바롤로"), 90_000, 1, true));
+                wine, new WineLookup(wine, LocalizedText.of("Barolo", "바롤로"), 90_000, 1, true, 5));
         opensIn(Duration.ofDays(1));
     }
 
@@ -305,6 +305,27 @@ class TellingCustomersIT {
     }
 
     @Test
+    void a_scheduled_announcement_is_not_sent_if_its_release_has_sold_out() {
+        var customer = members(1, true).getFirst();
+        var path = draft();
+        call(
+                PUT,
+                path + "/sending",
+                ADMIN,
+                "{\"sendAt\":\"%s\"}".formatted(now.plus(Duration.ofHours(1))),
+                200);
+
+        store(now, null, true);
+        jdbc.sql("update announcement set send_at = now(), due_at = now() where id = ?::uuid")
+                .param(idIn(path))
+                .update();
+
+        assertThat(awaitEnd(path, "STOPPED").path("stopReason").asString())
+                .isEqualTo("NOTHING_TO_ANNOUNCE");
+        assertThat(kindsTo(customer)).isEmpty();
+    }
+
+    @Test
     void waiting_mails_follow_a_change_of_the_wine_and_stop_when_the_release_is_called_off() {
         members(900, true);
         var path = draft();
@@ -313,7 +334,7 @@ class TellingCustomersIT {
 
         SHOP.wines.put(
                 wine,
-                new WineLookup(wine, LocalizedText.of("Barolo Riserva", null), 90_000, 1, true));
+                new WineLookup(wine, LocalizedText.of("Barolo Riserva", null), 90_000, 1, true, 5));
         await().until(() -> progress(path, "content::text like '%Riserva%'"));
         assertThat(
                         jdbc.sql(
@@ -387,7 +408,10 @@ class TellingCustomersIT {
                 400);
         call(PUT, path, ADMIN, wines.formatted("좋습니다", ids), 200);
         SHOP.wines.put(
-                wine, new WineLookup(wine, LocalizedText.of("Barolo", null), 90_000, 1, false));
+                wine, new WineLookup(wine, LocalizedText.of("Barolo", null), 90_000, 1, false, 0));
+        call(PUT, path + "/sending", ADMIN, "{}", 409);
+        SHOP.wines.put(
+                wine, new WineLookup(wine, LocalizedText.of("Barolo", null), 90_000, 1, true, 0));
         call(PUT, path + "/sending", ADMIN, "{}", 409);
         SHOP.isDown = true;
         call(PUT, path + "/sending", ADMIN, "{}", 503);
@@ -443,6 +467,10 @@ class TellingCustomersIT {
     }
 
     private void store(Instant opening, @Nullable String calledOff) {
+        store(opening, calledOff, false);
+    }
+
+    private void store(Instant opening, @Nullable String calledOff, boolean soldOut) {
         SHOP.sales.put(
                 release,
                 new SaleLookup(
@@ -457,6 +485,7 @@ class TellingCustomersIT {
                         null,
                         false,
                         calledOff != null,
+                        soldOut,
                         calledOff));
     }
 

@@ -213,7 +213,7 @@ class CatalogueIT {
                 .isOk()
                 .expectBody()
                 .json(
-                        "{\"id\":\"%s\",\"price\":52000,\"packSize\":1,\"forSale\":true}"
+                        "{\"id\":\"%s\",\"price\":52000,\"packSize\":1,\"forSale\":true,\"available\":10}"
                                 .formatted(wine))
                 .jsonPath("$.title.ko")
                 .isNotEmpty();

@@ -164,7 +164,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
 
     enum StopReason {
         STAFF,
-        /// The sale is over or was deleted, or all the wines are off sale.
+        /// The sale is over, sold out or deleted, or none of the wines is on the shelf.
         NOTHING_TO_ANNOUNCE
     }
 

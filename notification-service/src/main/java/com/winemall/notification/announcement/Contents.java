@@ -7,7 +7,6 @@ import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.SaleContents;
 import com.winemall.starter.calls.api.SaleLookup;
-import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Optional;
@@ -24,15 +23,15 @@ class Contents {
         this.lookups = lookups;
     }
 
-    /// Leaves out wines that are off sale. Do not call this in a transaction, because it calls
-    /// other services.
+    /// Leaves out wines that cannot be ordered at their list price. Do not call this in a
+    /// transaction, because it calls other services.
     ///
-    /// @return empty if the sale is over or was deleted, or if no wine is left
+    /// @return empty if the sale is over, sold out or deleted, or if no wine is left
     /// @throws ProblemException if a service does not answer
     Optional<NoticeMail.Announcement> of(Draft draft) {
         if (draft.eventId() != null) {
             return lookups.sale(new SaleId(draft.eventId()))
-                    .filter(sale -> !sale.over())
+                    .filter(sale -> !sale.over() && !sale.soldOut())
                     .flatMap(sale ->
                             lookups.wine(sale.productId())
                                     .map(wine ->
@@ -44,7 +43,7 @@ class Contents {
         var wines =
                 draft.wines().stream()
                         .flatMap(id -> lookups.wine(id).stream())
-                        .filter(WineLookup::forSale)
+                        .filter(wine -> wine.forSale() && wine.available() > 0)
                         .map(wine -> SaleContents.shownAt(wine, wine.price()))
                         .toList();
         return wines.isEmpty() ? Optional.empty() : Optional.of(content(draft, wines, null));
@@ -58,7 +57,7 @@ class Contents {
                 .orElseThrow(() ->
                         new ProblemException(
                                 NotificationProblem.NOTHING_TO_ANNOUNCE,
-                                "Choose a sale that is planned or open, or wines that are on sale"));
+                                "Choose a sale that is planned or has bottles left, or wines that are on the shelf"));
     }
 
     static AnnouncedSale announced(SaleLookup sale) {

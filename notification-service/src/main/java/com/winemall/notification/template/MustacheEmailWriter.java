@@ -40,6 +40,9 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
 
     private static final String MASK = "…";
 
+    /// Stands for the customer's name in a preview or a test, so that staff see the greeting.
+    private static final String ANY_NAME = "○○○";
+
     private static final Pattern LINK =
             Pattern.compile(
                     "[/\\\\:@]|www|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]",
@@ -75,7 +78,8 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         var recipient = mail.recipient();
         MailContent content = json.readValue(mail.content(), mail.kind().contentType());
         var unsubscribe = unsubscribeLink(mail, content);
-        var context = context(recipient.name(), recipient.address(), unsubscribe, claimLink(mail));
+        var name = mail.kind() == MailKind.ANNOUNCEMENT_TEST ? ANY_NAME : recipient.name();
+        var context = context(name, recipient.address(), unsubscribe, claimLink(mail));
         var rendered = render(mail.kind(), recipient.language(), content, context);
         return new Email(
                 mail.id(),
@@ -101,7 +105,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
 
     @Override
     public MailPreview preview(MailContent content, Language language) {
-        return render(content.kind(), language, content, context(null, null, null, null));
+        return render(content.kind(), language, content, context(ANY_NAME, null, null, null));
     }
 
     private MailPreview render(

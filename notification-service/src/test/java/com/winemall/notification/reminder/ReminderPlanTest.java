@@ -34,7 +34,8 @@ class ReminderPlanTest {
                     LocalizedText.of("Barolo", null),
                     90_000,
                     1,
-                    true);
+                    true,
+                    5);
     private static final Interested KIM = customer(1, Grade.STANDARD);
     private static final Interested VIP = customer(2, Grade.VIP);
     private static final List<Interested> BOTH = List.of(KIM, VIP);
@@ -239,6 +240,7 @@ class ReminderPlanTest {
                 minutes(600),
                 lottery,
                 null,
+                false,
                 false,
                 false,
                 null);

@@ -140,7 +140,19 @@ class AnnouncementMailsTest {
         var test = write(RELEASE.asTest(), Language.KOREAN);
 
         assertThat(test.kind()).isEqualTo(MailKind.ANNOUNCEMENT_TEST);
-        assertThat(test.html()).isEqualTo(write(RELEASE, Language.KOREAN).html());
+        assertThat(test.html())
+                .isEqualTo(write(RELEASE, Language.KOREAN).html().replace("Jane", "○○○"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ko"})
+    void the_preview_differs_from_the_sent_mail_only_in_the_name_and_the_personal_link(
+            Language language) {
+        var sent = write(RELEASE, language).text();
+
+        assertThat(writer.preview(RELEASE, language).text())
+                .contains("○○○")
+                .isEqualTo(sent.replace("Jane", "○○○").replace(UNSUBSCRIBE, SHOP + "/notices"));
     }
 
     @Test

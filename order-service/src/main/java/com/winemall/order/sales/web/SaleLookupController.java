@@ -19,12 +19,15 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class SaleLookupController implements SaleLookupApi {
 
+    private final SaleViews views;
     private final Sales sales;
     private final KnownSales known;
     private final Holidays holidays;
     private final Clock clock;
 
-    SaleLookupController(Sales sales, KnownSales known, Holidays holidays, Clock clock) {
+    SaleLookupController(
+            SaleViews views, Sales sales, KnownSales known, Holidays holidays, Clock clock) {
+        this.views = views;
         this.sales = sales;
         this.known = known;
         this.holidays = holidays;
@@ -56,7 +59,16 @@ class SaleLookupController implements SaleLookupApi {
                 safeguards.confirmedBefore(),
                 safeguards.boughtBefore() != null,
                 sale.isOver(clock.instant()),
+                isSoldOut(sale),
                 sale.cancellationMessage());
+    }
+
+    private boolean isSoldOut(Sale sale) {
+        var now = clock.instant();
+        return sale.isRelease()
+                && !now.isBefore(sale.opensAt())
+                && sale.waves().keptAt(now) == 0
+                && views.of(sale).status() == SaleView.Status.SOLD_OUT;
     }
 
     /// The first tier opens with the release, which an operator may have opened earlier than

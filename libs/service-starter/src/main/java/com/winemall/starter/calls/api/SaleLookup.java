@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param confirmedBefore if present, the release admits accounts that were confirmed before then
 /// @param boughtBefore if true, the release admits customers who have bought before
 /// @param over true if it has ended, was closed or was called off
+/// @param soldOut true if a release has no free unit, and keeps none for a later tier
 /// @param calledOff the merchant's message, if the sale was cancelled
 public record SaleLookup(
         SaleId id,
@@ -31,6 +32,7 @@ public record SaleLookup(
         @Nullable Instant confirmedBefore,
         boolean boughtBefore,
         boolean over,
+        boolean soldOut,
         @Nullable String calledOff) {
 
     public SaleLookup {

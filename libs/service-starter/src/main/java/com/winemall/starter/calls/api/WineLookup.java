@@ -8,5 +8,11 @@ import com.winemall.contracts.ProductId;
 /// @param price the list price of one unit, in minor units
 /// @param packSize the bottles in one unit
 /// @param forSale whether it can be ordered outside a sale
+/// @param available the units that an order outside a sale can have now
 public record WineLookup(
-        ProductId id, LocalizedText title, long price, int packSize, boolean forSale) {}
+        ProductId id,
+        LocalizedText title,
+        long price,
+        int packSize,
+        boolean forSale,
+        int available) {}
