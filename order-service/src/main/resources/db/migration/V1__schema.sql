@@ -26,8 +26,7 @@ create table customer_order (
 
     -- The merchant's terms and settings at that time.
     terms_version        text,
-    agreed_delivery_cost bigint      not null,
-    agreed_free_from     bigint,
+    delivery_rate        jsonb       not null, -- of its zone only; see DeliveryRate
     vat_percent          numeric,
     withdrawal_days      integer     not null,
 

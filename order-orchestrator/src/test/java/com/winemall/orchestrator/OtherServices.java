@@ -128,7 +128,6 @@ public final class OtherServices implements AutoCloseable {
                 clock.instant().plus(Duration.ofDays(7)),
                 clock.instant(),
                 null,
-                null,
                 "Asia/Seoul");
     }
 

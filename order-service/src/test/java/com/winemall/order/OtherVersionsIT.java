@@ -76,10 +76,10 @@ class OtherVersionsIT {
                         insert into customer_order (
                             id, customer_id, status, lines, when_out_of_stock, wait_until, version,
                             placed_at, updated_at,
-                            agreed_delivery_cost, withdrawal_days)
+                            delivery_rate, withdrawal_days)
                         values (
                             :id, '0199a0b0-0000-7000-8000-000000000002', :status, '[]', 'RESERVE',
-                            now(), 1, now(), now(), 0, 7)
+                            now(), 1, now(), now(), '{"prices":[{"cost":0}]}', 7)
                         """)
                 .param("id", order)
                 .param("status", outcome.equals("OrderStockCommitted") ? "PAYING" : "PENDING")

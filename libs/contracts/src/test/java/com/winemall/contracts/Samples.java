@@ -191,8 +191,7 @@ final class Samples {
                         Duration.ofMinutes(30),
                         LATER,
                         AT,
-                        3_000L,
-                        50_000L,
+                        new DeliveryRate("Mainland", List.of(new DeliveryPrice(6, 3_000)), 50_000L),
                         "Asia/Seoul"));
         add(
                 Topics.ORDER_EVENTS,
@@ -210,7 +209,6 @@ final class Samples {
                         LATER,
                         AT,
                         null,
-                        null,
                         "Asia/Seoul"));
         add(
                 Topics.ORDER_EVENTS,
@@ -227,7 +225,6 @@ final class Samples {
                         Duration.ofMinutes(30),
                         LATER,
                         AT,
-                        null,
                         null,
                         "Asia/Seoul"));
         add(Topics.ORDER_EVENTS, new OrderEvent.PaymentPageOpened(ORDER, 3, AT, LATER));

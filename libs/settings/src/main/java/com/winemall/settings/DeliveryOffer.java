@@ -10,6 +10,16 @@ import org.jspecify.annotations.Nullable;
 ///   is free
 /// @param countries the countries that the shop sends to, in two letters each; empty for all
 ///   countries
+/// @param zones if there are any, they apply instead of `cost`, `freeFrom` and `countries`
 public record DeliveryOffer(
-        boolean offered, long cost, @Nullable Long freeFrom, List<String> countries)
-        implements Section {}
+        boolean offered,
+        long cost,
+        @Nullable Long freeFrom,
+        List<String> countries,
+        List<DeliveryZone> zones)
+        implements Section {
+
+    public Tariff tariff() {
+        return zones.isEmpty() ? Tariff.flat(cost, freeFrom, countries) : new Tariff(zones);
+    }
+}

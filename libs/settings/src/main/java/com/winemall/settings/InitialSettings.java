@@ -63,7 +63,8 @@ public final class InitialSettings {
                         fulfilment.delivery(),
                         fulfilment.deliveryCost(),
                         fulfilment.deliveryFreeFrom(),
-                        fulfilment.countries()),
+                        fulfilment.countries(),
+                        List.of()),
                 new PickupOffer(
                         fulfilment.pickup(),
                         fulfilment.collectWithin(),

@@ -25,7 +25,8 @@ class InitialSettingsTest {
         assertThat(FRENCH.opening().open()).isTrue();
         assertThat(FRENCH.look().name()).isEqualTo("Cave SARL");
         assertThat(FRENCH.region().withdrawalDays()).isEqualTo(14);
-        assertThat(FRENCH.delivery()).isEqualTo(new DeliveryOffer(true, 900, null, List.of()));
+        assertThat(FRENCH.delivery())
+                .isEqualTo(new DeliveryOffer(true, 900, null, List.of(), List.of()));
     }
 
     @Test
@@ -46,7 +47,7 @@ class InitialSettingsTest {
 
     @Test
     void a_saved_section_replaces_its_initial_value_and_no_other() {
-        var free = new DeliveryOffer(true, 0, null, List.of("FR"));
+        var free = new DeliveryOffer(true, 0, null, List.of("FR"), List.of());
         var saved =
                 new SavedSettings(
                         3, null, null, null, null, null, free, null, null, null, null, null);

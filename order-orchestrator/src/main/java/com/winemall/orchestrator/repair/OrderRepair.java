@@ -252,7 +252,6 @@ class OrderRepair implements Repair {
                             now,
                             now,
                             null,
-                            null,
                             "UTC");
         }
     }
@@ -293,8 +292,7 @@ class OrderRepair implements Repair {
                 order.reservationWindow(),
                 order.waitUntil(),
                 order.placedAt(),
-                order.deliveryCost(),
-                order.deliveryFreeFrom(),
+                order.delivery(),
                 order.zone());
     }
 }

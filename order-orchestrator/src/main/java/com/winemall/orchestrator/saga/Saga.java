@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.saga;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponProblem;
@@ -67,11 +68,12 @@ public record Saga(
                         .reduce(0, Math::addExact);
     }
 
-    /// In minor units. Known once stock is reserved, because it depends on the subtotal.
+    /// In minor units. Known once stock is reserved, because it depends on prices and pack sizes.
     public long deliveryCost() {
-        var cost = order.deliveryCost();
-        var freeFrom = order.deliveryFreeFrom();
-        return cost == null || (freeFrom != null && subtotal() >= freeFrom) ? 0 : cost;
+        var rate = order.delivery();
+        return rate == null || reservation == null
+                ? 0
+                : rate.costOf(Bottles.sum(reservation.lines(), PricedLine::bottles), subtotal());
     }
 
     /// The amount to pay, in minor units.

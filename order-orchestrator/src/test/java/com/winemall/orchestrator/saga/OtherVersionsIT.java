@@ -82,7 +82,6 @@ class OtherVersionsIT {
                         clock.instant().plus(Duration.ofDays(7)),
                         clock.instant(),
                         null,
-                        null,
                         "Asia/Seoul");
         orders.put(type, order);
         switch (type) {

@@ -3,6 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -70,7 +71,6 @@ final class SagaFixtures {
                 order.waitUntil(),
                 order.placedAt(),
                 null,
-                null,
                 "Asia/Seoul");
     }
 
@@ -89,12 +89,15 @@ final class SagaFixtures {
                 order.waitUntil(),
                 order.placedAt(),
                 null,
-                null,
                 "Asia/Seoul");
     }
 
     /// With a delivery cost of 3,000 won.
     static OrderPlaced sent(OrderPlaced order, @Nullable Long freeFrom) {
+        return sentAt(order, DeliveryRate.flat(3_000, freeFrom));
+    }
+
+    static OrderPlaced sentAt(OrderPlaced order, DeliveryRate rate) {
         return new OrderPlaced(
                 order.orderId(),
                 order.version(),
@@ -107,8 +110,7 @@ final class SagaFixtures {
                 order.reservationWindow(),
                 order.waitUntil(),
                 order.placedAt(),
-                3_000L,
-                freeFrom,
+                rate,
                 "Asia/Seoul");
     }
 
@@ -126,7 +128,6 @@ final class SagaFixtures {
                 Duration.ofMinutes(10),
                 NOON.plus(Duration.ofDays(7)),
                 NOON,
-                null,
                 null,
                 "Asia/Seoul");
     }

@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
@@ -96,12 +97,15 @@ class FulfilmentController {
     @SecurityRequirements
     @GetMapping("/api/fulfilment")
     Offered offered() {
-        var fulfilment = settings.get().fulfilment();
+        var current = settings.get();
+        var fulfilment = current.fulfilment();
+        var rate = current.homeRate();
         return new Offered(
                 fulfilment.pickup(),
                 fulfilment.delivery(),
-                fulfilment.deliveryCost(),
-                fulfilment.deliveryFreeFrom());
+                rate.lowestPrice(),
+                rate.freeFrom(),
+                fulfilment.tariff().varies());
     }
 
     /// Sets how an order that is not paid yet reaches its customer, and with it the delivery cost.
@@ -308,6 +312,12 @@ class FulfilmentController {
                             OrderProblem.BOX_NOT_PACKED,
                             "Several orders share this box. Compare the box with all of them, and mark it as packed first");
             case Outcome.CountryNotServed _ -> throw NewFulfilment.countryNotServed();
+            case Outcome.DeliveryNotOffered _ ->
+                    throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);
+            case Outcome.ZoneIsFixed _ ->
+                    throw new ProblemException(
+                            OrderProblem.DELIVERY_ZONE_FIXED,
+                            "Choose the fulfilment again when the order can be paid. If it is paid, ask the shop");
             case Outcome.CountryIsFixed _ ->
                     throw new ProblemException(
                             OrderProblem.COUNTRY_FIXED,
@@ -338,10 +348,15 @@ class FulfilmentController {
         };
     }
 
-    /// @param deliveryCost in minor units
+    /// @param deliveryCost of one bottle in the shop's country, in minor units
     /// @param deliveryFreeFrom price of the wines, in minor units, from which delivery is free
+    /// @param deliveryVaries whether the cost depends on the place or on the number of bottles
     record Offered(
-            boolean pickup, boolean delivery, long deliveryCost, @Nullable Long deliveryFreeFrom) {}
+            boolean pickup,
+            boolean delivery,
+            long deliveryCost,
+            @Nullable Long deliveryFreeFrom,
+            boolean deliveryVaries) {}
 
     record Place(@Nullable UUID storeId) implements StrictBody {}
 

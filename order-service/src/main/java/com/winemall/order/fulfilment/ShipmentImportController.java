@@ -200,6 +200,8 @@ class ShipmentImportController {
             case Outcome.ContentsNotChecked _ -> Result.CONTENTS_CHANGED;
             case Outcome.TooCheap _,
                     Outcome.BoxClosed _,
+                    Outcome.ZoneIsFixed _,
+                    Outcome.DeliveryNotOffered _,
                     Outcome.CountryIsFixed _,
                     Outcome.CountryNotServed _,
                     Outcome.NotForPickup _,

@@ -49,7 +49,7 @@ final class SettingsForms {
     private static final String ONE_LINE = "[^\\x00-\\x1f]*";
 
     private static final String NOT_ONE_LINE = "must be one line";
-    private static final long AMOUNT_MAX = 1_000_000_000;
+    static final long AMOUNT_MAX = 1_000_000_000;
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration WEEK = Duration.ofDays(7);
 
@@ -167,15 +167,22 @@ final class SettingsForms {
     }
 
     /// @param countries empty for all countries
+    /// @param zones if there are any, they apply instead of `cost`, `freeFrom` and `countries`
     record DeliveryForm(
             boolean offered,
             @Min(0) @Max(AMOUNT_MAX) long cost,
             @Nullable @Min(0) @Max(AMOUNT_MAX) Long freeFrom,
-            @NotNull @Size(max = 250) List<@NotNull String> countries) {
+            @NotNull @Size(max = 250) List<@NotNull String> countries,
+            @Nullable @Size(max = 30) List<@NotNull @Valid ZoneForm> zones) {
 
         DeliveryOffer section() {
             var known = countries.stream().map(it -> requireCountry("value.countries", it));
-            return new DeliveryOffer(offered, cost, freeFrom, known.distinct().sorted().toList());
+            return new DeliveryOffer(
+                    offered,
+                    cost,
+                    freeFrom,
+                    known.distinct().sorted().toList(),
+                    zones == null ? List.of() : ZoneForm.zones(zones));
         }
     }
 
@@ -250,7 +257,7 @@ final class SettingsForms {
             @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 400) String> others)
             implements TextForm {}
 
-    private static String requireCountry(String field, String code) {
+    static String requireCountry(String field, String code) {
         if (!Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2).contains(code)) {
             throw ProblemException.invalid(field, "must be a country in two capital letters: KR");
         }

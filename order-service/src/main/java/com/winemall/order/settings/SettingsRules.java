@@ -124,10 +124,20 @@ class SettingsRules {
 
     private void checkDelivery(ShopSettings after) {
         requireAWayToTheCustomer(after);
-        // The delivery cost is all that is left to pay if a coupon covers the wines.
-        if (!payments.canCharge(after.delivery().cost())) {
+        requireChargeable("value.cost", after.delivery().cost());
+        var zones = after.delivery().zones();
+        for (int i = 0; i < zones.size(); i++) {
+            for (var price : zones.get(i).prices()) {
+                requireChargeable("value.zones[" + i + "].prices", price.cost());
+            }
+        }
+    }
+
+    /// The delivery cost is all that is left to pay if a coupon covers the wines.
+    private void requireChargeable(String field, long cost) {
+        if (!payments.canCharge(cost)) {
             throw ProblemException.invalid(
-                    "value.cost",
+                    field,
                     "must be 0 or at least "
                             + payments.chargeMin()
                             + ", the least that can be charged");

@@ -58,9 +58,9 @@ class OrderTimerIT {
                         insert into customer_order (
                             id, customer_id, status, lines, when_out_of_stock, payment_due_at,
                             wait_until, due_at, version, placed_at, updated_at,
-                            agreed_delivery_cost, withdrawal_days, deadline_counts_from)
+                            delivery_rate, withdrawal_days, deadline_counts_from)
                         select gen_random_uuid(), :customer, 'NOTPAYED', '[]', 'CANCEL', due, due,
-                               due, 2, due, due, 0, 7, due
+                               due, 2, due, due, '{"prices":[{"cost":0}]}', 7, due
                         from generate_series(1, :overdue), (select now() - interval '1h' as due) ago
                         """)
                 .param("customer", customer.value())

@@ -138,9 +138,9 @@ class UnpaidOrdersIT {
                         insert into customer_order (
                             id, customer_id, status, reason, lines, when_out_of_stock, wait_until,
                             version, placed_at, updated_at,
-                            agreed_delivery_cost, withdrawal_days)
+                            delivery_rate, withdrawal_days)
                         select gen_random_uuid(), :customer, 'TIMEOUT', 'PAYMENT_TIMEOUT', '[]',
-                               'CANCEL', now(), 3, now(), now(), 0, 7
+                               'CANCEL', now(), 3, now(), now(), '{"prices":[{"cost":0}]}', 7
                         from generate_series(1, :orders)
                         """)
                 .param("customer", shop.customer.id().value())

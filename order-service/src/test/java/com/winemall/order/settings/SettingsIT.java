@@ -158,7 +158,10 @@ class SettingsIT {
                 orders.stream()
                         .map(order ->
                                 Objects.requireNonNull(
-                                        shop.saga.await(order, OrderPlaced.class).deliveryCost()))
+                                                shop.saga
+                                                        .await(order, OrderPlaced.class)
+                                                        .delivery())
+                                        .lowestPrice())
                         .toList();
         for (int i = 0; i < orders.size(); i++) {
             shop.saga.send(

@@ -4,6 +4,7 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -36,9 +37,7 @@ public sealed interface OrderEvent extends Message {
     /// @param paymentWindow time to pay after the order is accepted
     /// @param reservationWindow time to pay if the order was queued for stock
     /// @param waitUntil when the order leaves the queue without stock
-    /// @param deliveryCost in minor units, fixed when the order is placed; absent if it is not
-    ///   sent, or free
-    /// @param deliveryFreeFrom subtotal in minor units from which there is no delivery cost
+    /// @param delivery the rate, fixed when the order is placed; absent if it is not sent, or free
     /// @param zone of the shop, such as Asia/Seoul: a window of an hour or more does not end in its
     ///   night
     @WireName("OrderPlaced")
@@ -54,8 +53,7 @@ public sealed interface OrderEvent extends Message {
             Duration reservationWindow,
             Instant waitUntil,
             Instant placedAt,
-            @Nullable Long deliveryCost,
-            @Nullable Long deliveryFreeFrom,
+            @Nullable DeliveryRate delivery,
             String zone)
             implements OrderEvent {
         public OrderPlaced {

@@ -74,16 +74,19 @@ class OrderAudit {
                 """);
     }
 
-    /// A change of the delivery cost must not reach the orders that were placed before it.
+    /// A change of the delivery cost must not reach the orders that were placed before it. This
+    /// checks the rates that have a highest price.
     @Bean
     Invariant ordersKeepTheirDeliveryCost() {
         return new Invariant(
                 AuditRule.DELIVERY_COST_IS_KEPT,
                 """
                 select id,
-                       id || ' pays ' || delivery_cost || ' instead of ' || agreed_delivery_cost
-                from customer_order
-                where delivery_cost > agreed_delivery_cost
+                       id || ' pays ' || delivery_cost || ' instead of ' || most
+                from customer_order,
+                     lateral (select delivery_rate -> 'prices' -> -1 as parcel) largest,
+                     lateral (select (parcel ->> 'cost')::bigint as most) price
+                where parcel -> 'upTo' is null and delivery_cost > most
                   and (:all or id = any(:ids::uuid[]))
                 """);
     }

@@ -23,7 +23,7 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
     private static final String HEADER =
             "id,placedAt,status,reason,customerId,wines,bottles,subtotal,discount,total,couponCode,"
                     + "fulfilment,storeId,recipient,phone,postalCode,address,country,carrier,"
-                    + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded,boxId";
+                    + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded,boxId,town";
 
     /// Writes a CSV file for programs, with times in UTC and money in minor units.
     void writeCsv(OutputStream out) throws IOException {
@@ -83,7 +83,8 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                 order.handover().packedAt(),
                 shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
                 order.isRefunded(),
-                order.handover().boxId());
+                order.handover().boxId(),
+                address == null ? null : address.town());
     }
 
     /// Returns the wine's id as long as the order does not know its title.

@@ -68,7 +68,7 @@ class AddressController {
     @GetMapping("/api/addresses/rules")
     AddressRules rules() {
         return new AddressRules(
-                settings.get().fulfilment().countries(),
+                settings.get().fulfilment().tariff().countries(),
                 PostalCodes.NONE,
                 search.map(AddressSearch::country).orElse(null));
     }

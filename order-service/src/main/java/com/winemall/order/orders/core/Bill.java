@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import java.util.List;
@@ -63,6 +64,10 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
 
     Bill withDeliveryCost(long cost) {
         return new Bill(lines, subtotal, discount, cost);
+    }
+
+    public Bottles bottles() {
+        return Bottles.sum(lines, LineItem::bottles);
     }
 
     public long total() {

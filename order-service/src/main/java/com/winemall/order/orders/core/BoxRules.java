@@ -34,10 +34,18 @@ public record BoxRules(Order order, OrderBatch batch) {
                 || !isOpen(first)) {
             return new Outcome.BoxClosed();
         }
+        var offer = batch.settings.fulfilment();
+        if (!offer.delivery()) {
+            return new Outcome.DeliveryNotOffered();
+        }
+        if (!offer.reaches(destination)) {
+            return new Outcome.CountryNotServed();
+        }
         if (order.bill().subtotal() - order.bill().discount()
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
+        order.setDeliveryRate(offer.rateFor(order, destination));
         order.handover().choose(destination, 0);
         order.setThresholds(order.thresholds().withoutDelivery());
         order.handover().setBox(first.id());

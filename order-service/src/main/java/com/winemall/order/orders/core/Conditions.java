@@ -1,17 +1,25 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.DeliveryRate;
 import java.math.BigDecimal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The merchant's settings under which an order was placed. Later changes do not apply to it.
 ///
-/// @param deliveryCost in minor units. It is kept for every order, because the customer may choose
-///   delivery later.
-/// @param deliveryFreeFrom the price of the wines, in minor units, from which delivery is free
+/// @param delivery the rate of the order's zone. An order without an address has that of the shop's
+///   own country, because the customer may choose delivery later.
 /// @param vatPercent the tax that the prices include; null if the merchant had named no rate
 /// @param withdrawalDays for how many days the customer can return the wine
 public record Conditions(
-        long deliveryCost,
-        @Nullable Long deliveryFreeFrom,
-        @Nullable BigDecimal vatPercent,
-        int withdrawalDays) {}
+        DeliveryRate delivery, @Nullable BigDecimal vatPercent, int withdrawalDays) {
+
+    Conditions with(DeliveryRate rate) {
+        return new Conditions(rate, vatPercent, withdrawalDays);
+    }
+
+    /// Returns the agreed rate in the order's own zone, and today's rate in any other.
+    public DeliveryRate rateInZoneOf(DeliveryRate today) {
+        return Objects.equals(today.zone(), delivery.zone()) ? delivery : today;
+    }
+}

@@ -36,6 +36,7 @@ public record Fulfilment(
     }
 
     /// @param postalCode empty where the country has none
+    /// @param town absent where it is a part of the first line, as in Korea
     /// @param country two letters (ISO 3166-1)
     public record Address(
             String recipient,
@@ -43,9 +44,26 @@ public record Fulfilment(
             String postalCode,
             String line1,
             @Nullable String line2,
+            @Nullable String town,
             String country) {
 
+        /// Of an address whose first line has the town.
+        public Address(
+                String recipient,
+                String phone,
+                String postalCode,
+                String line1,
+                @Nullable String line2,
+                String country) {
+            this(recipient, phone, postalCode, line1, line2, null, country);
+        }
+
+        /// Returns the street and the town.
         public String lines() {
+            return town == null ? street() : street() + ", " + town;
+        }
+
+        public String street() {
             return line2 == null ? line1 : line1 + ", " + line2;
         }
     }

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
@@ -9,6 +10,7 @@ import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// How an order reaches its customer: in a store or by a carrier. Several orders can share a box,
@@ -21,6 +23,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     public Outcome choose(Fulfilment wanted) {
         // A free order skips the payment, which would have required the address first.
         if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
+            if (isDearer(wanted)) {
+                return new Outcome.ZoneIsFixed();
+            }
             order.handover().choose(wanted, order.bill().deliveryCost());
             return new Outcome.Done(order);
         }
@@ -28,14 +33,18 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.WrongStatus(order);
         }
         var bill = order.bill();
-        var agreed = settings().asAgreedFor(order);
-        long deliveryCost = agreed.deliveryCostOf(wanted, order.thresholds().countedSubtotal(bill));
+        var rate = settings().rateFor(order, wanted);
+        long deliveryCost =
+                settings().chargesDelivery(wanted)
+                        ? rate.costOf(bill.bottles(), order.thresholds().countedSubtotal(bill))
+                        : 0;
         if (bill.subtotal() - bill.discount() + deliveryCost
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
+        order.setDeliveryRate(rate);
         order.handover().choose(wanted, deliveryCost);
-        order.setThresholds(order.thresholds().withDelivery(order.bill(), wanted, agreed));
+        order.setThresholds(order.thresholds().withDelivery(order.bill(), order, settings()));
         return new Outcome.Done(order);
     }
 
@@ -64,12 +73,48 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (!byStaff && changesCountryOfPaidOrder(wanted)) {
             return new Outcome.CountryIsFixed();
         }
-        // An order keeps its country, even if the shop has stopped sending there since.
-        if (!settings().reaches(wanted) && !order.handover().goesToCountryOf(wanted)) {
+        if (!settings().reaches(wanted) && !staysInPlaceGivenUp(wanted)) {
             return new Outcome.CountryNotServed();
+        }
+        if (!keepsItsPrice(wanted, byStaff)) {
+            return new Outcome.ZoneIsFixed();
         }
         order.handover().changeAddress(wanted);
         return isPaid ? done(OrderEvents.addressChanged(order, byStaff)) : new Outcome.Done(order);
+    }
+
+    /// An address can be corrected within its country, even if the shop has stopped sending there.
+    private boolean staysInPlaceGivenUp(Fulfilment wanted) {
+        return order.handover().goesToCountryOf(wanted)
+                && settings().rateTo(order.fulfilment()).isEmpty();
+    }
+
+    /// Returns whether the order can go to this address at the price that it has. An unpaid order
+    /// changes its zone through [#choose], which prices it again. If staff move a paid box to a
+    /// dearer zone, the shop bears the difference.
+    private boolean keepsItsPrice(Fulfilment wanted, boolean byStaff) {
+        if (settings().rateTo(wanted).equals(settings().rateTo(order.fulfilment()))) {
+            return true;
+        }
+        return order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox()
+                ? byStaff || !isDearer(wanted)
+                : settings().rateFor(order, wanted).equals(order.conditions().delivery());
+    }
+
+    /// Returns whether the order's box would cost more there. The list prices count, too, because
+    /// the customer can still cancel the bottles that make delivery free.
+    private boolean isDearer(Fulfilment wanted) {
+        var bills =
+                Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream())
+                        .filter(it -> !it.status().isEnded())
+                        .map(Order::bill)
+                        .toList();
+        var bottles = Bottles.sum(bills, Bill::bottles);
+        long subtotal = bills.stream().mapToLong(Bill::subtotal).sum();
+        var here = order.conditions().delivery();
+        var there = settings().rateFor(order, wanted);
+        return there.costOf(bottles, subtotal) > here.costOf(bottles, subtotal)
+                || there.listPriceOf(bottles) > here.listPriceOf(bottles);
     }
 
     /// Another country means other taxes, laws and costs than those of the order that was paid.
@@ -327,7 +372,13 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         /// Only staff change the country of a paid order.
         record CountryIsFixed() implements Outcome {}
 
+        /// The address is in a zone for which the order was not priced.
+        record ZoneIsFixed() implements Outcome {}
+
+        /// The address is in none of the zones.
         record CountryNotServed() implements Outcome {}
+
+        record DeliveryNotOffered() implements Outcome {}
 
         /// The other order cannot take this one into its box.
         record BoxClosed() implements Outcome {}

@@ -1,9 +1,10 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,26 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// @param delivery whether orders can be sent to an address
 /// @param collectWithin how long an order waits in a store before it is cancelled
 /// @param stores the first one is used where no other is chosen
-/// @param deliveryCost of an order that is sent to an address, in minor units
-/// @param deliveryFreeFrom the price of the wines, before a coupon, from which delivery is free
-/// @param countries that the shop sends to, in two letters (ISO 3166-1); empty for all
 public record FulfilmentSettings(
         boolean pickup,
         boolean delivery,
         Duration collectWithin,
         List<Store> stores,
-        long deliveryCost,
-        @Nullable Long deliveryFreeFrom,
-        List<String> countries) {
-
-    private static final List<String> ALL_COUNTRIES = List.of(Locale.getISOCountries());
+        Tariff tariff) {
 
     public FulfilmentSettings {
         stores = List.copyOf(stores);
-        countries = countries.isEmpty() ? ALL_COUNTRIES : List.copyOf(countries);
     }
 
-    /// Of a shop that sends to all countries.
+    /// Of a shop that sends to all countries at one price.
     public FulfilmentSettings(
             boolean pickup,
             boolean delivery,
@@ -38,7 +31,12 @@ public record FulfilmentSettings(
             List<Store> stores,
             long deliveryCost,
             @Nullable Long deliveryFreeFrom) {
-        this(pickup, delivery, collectWithin, stores, deliveryCost, deliveryFreeFrom, List.of());
+        this(
+                pickup,
+                delivery,
+                collectWithin,
+                stores,
+                Tariff.flat(deliveryCost, deliveryFreeFrom, List.of()));
     }
 
     public static FulfilmentSettings of(ShopSettings shop) {
@@ -49,42 +47,29 @@ public record FulfilmentSettings(
                 delivery.offered(),
                 pickup.collectWithin(),
                 pickup.stores().stream().map(Store::of).toList(),
-                delivery.cost(),
-                delivery.freeFrom(),
-                delivery.countries());
+                delivery.tariff());
     }
 
-    /// Returns these settings with the delivery cost under which the order was placed.
-    FulfilmentSettings asAgreedFor(Order order) {
+    /// Returns today's rate for the address, or empty if there is no address or it has no zone.
+    Optional<DeliveryRate> rateTo(@Nullable Fulfilment wanted) {
+        var address = wanted == null ? null : wanted.address();
+        return address == null
+                ? Optional.empty()
+                : tariff.rateAt(address.country(), address.postalCode());
+    }
+
+    /// Returns the rate that the order has if its customer makes this choice.
+    DeliveryRate rateFor(Order order, Fulfilment wanted) {
         var agreed = order.conditions();
-        return new FulfilmentSettings(
-                pickup,
-                delivery,
-                collectWithin,
-                stores,
-                agreed.deliveryCost(),
-                agreed.deliveryFreeFrom(),
-                countries);
+        return rateTo(wanted).map(agreed::rateInZoneOf).orElse(agreed.delivery());
     }
 
-    /// Returns the delivery cost that applies unless the order's wines cost enough for free
-    /// delivery.
+    /// Returns whether an order with this choice pays for delivery.
     ///
     /// @param wanted null if the customer has not chosen. If the shop offers no pick-up, such an
     ///   order counts as a delivery. Otherwise staff decide later, and no delivery cost is charged.
-    /// @return the cost in minor units; null if there is none
-    @Nullable Long deliveryCostOf(@Nullable Fulfilment wanted) {
-        boolean isSent = wanted == null ? !pickup : wanted.type() == Fulfilment.Type.DELIVERY;
-        return isSent && deliveryCost > 0 ? deliveryCost : null;
-    }
-
-    /// @param subtotal of the order's wines, in minor units
-    /// @return in minor units
-    long deliveryCostOf(Fulfilment wanted, long subtotal) {
-        var cost = deliveryCostOf(wanted);
-        return cost == null || (deliveryFreeFrom != null && subtotal >= deliveryFreeFrom)
-                ? 0
-                : cost;
+    boolean chargesDelivery(@Nullable Fulfilment wanted) {
+        return wanted == null ? !pickup : wanted.type() == Fulfilment.Type.DELIVERY;
     }
 
     /// Returns whether the order still needs an address: the customer has given none, and the shop
@@ -93,9 +78,9 @@ public record FulfilmentSettings(
         return order.fulfilment() == null && !pickup;
     }
 
-    /// Returns false for a delivery to a country that the shop does not send to.
+    /// Returns false for a delivery to a place without a zone.
     public boolean reaches(Fulfilment wanted) {
-        return wanted.address() == null || countries.contains(wanted.address().country());
+        return wanted.address() == null || rateTo(wanted).isPresent();
     }
 
     public boolean offers(Fulfilment.Type type) {

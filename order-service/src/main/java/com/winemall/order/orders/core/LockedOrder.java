@@ -95,10 +95,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
         var bill = order.bill().priced(completed);
         order.setThresholds(
                 Thresholds.ofCoupon(completed.couponMinimum())
-                        .withDelivery(
-                                bill,
-                                order.fulfilment(),
-                                batch.settings.fulfilment().asAgreedFor(order)));
+                        .withDelivery(bill, order, batch.settings.fulfilment()));
         order.price(bill);
         // If a cancellation was requested, the order keeps the due time at which that request is
         // repeated. If each outcome postponed that time, the request might never be sent again.

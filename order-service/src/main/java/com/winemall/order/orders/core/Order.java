@@ -3,6 +3,7 @@ package com.winemall.order.orders.core;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.SaleId;
@@ -119,6 +120,10 @@ public final class Order {
     /// Is called once, when the order is placed.
     void agree(Conditions conditions) {
         state.conditions = conditions;
+    }
+
+    void setDeliveryRate(DeliveryRate rate) {
+        revision.edit().conditions = conditions().with(rate);
     }
 
     // The saga's outcomes.
@@ -306,7 +311,7 @@ public final class Order {
     }
 
     public Bottles bottles() {
-        return Bottles.sum(lines(), LineItem::bottles);
+        return bill().bottles();
     }
 
     /// Returns the units of all lines, in which a case counts once.

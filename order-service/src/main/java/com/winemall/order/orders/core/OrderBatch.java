@@ -85,7 +85,7 @@ public final class OrderBatch {
     }
 
     public void place(Order order) {
-        order.agree(settings.conditions());
+        order.agree(settings.conditions(order.fulfilment()));
         add(order);
         placed.add(order);
         publish(OrderEvents.placed(order, settings));

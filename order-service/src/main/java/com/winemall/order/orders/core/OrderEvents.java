@@ -28,9 +28,12 @@ final class OrderEvents {
         var times = settings.timesToPay();
         var reservationWindow =
                 Objects.requireNonNullElse(order.reservationWindow(), times.reservationWindow());
-        var fulfilment = settings.fulfilment().asAgreedFor(order);
+        var rate = order.conditions().delivery();
         boolean isFree = order.replaces() != null;
-        var deliveryCost = isFree ? null : fulfilment.deliveryCostOf(order.fulfilment());
+        boolean isCharged =
+                !isFree
+                        && settings.fulfilment().chargesDelivery(order.fulfilment())
+                        && rate.prices().getLast().cost() > 0;
         return new OrderPlaced(
                 order.id(),
                 1,
@@ -43,8 +46,7 @@ final class OrderEvents {
                 reservationWindow,
                 order.waitUntil(),
                 order.placedAt(),
-                deliveryCost,
-                deliveryCost == null ? null : fulfilment.deliveryFreeFrom(),
+                isCharged ? rate : null,
                 settings.law().zone().getId());
     }
 

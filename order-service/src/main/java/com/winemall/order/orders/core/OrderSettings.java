@@ -1,8 +1,10 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
+import org.jspecify.annotations.Nullable;
 
 /// The settings that the rules depend on. The merchant changes some of them at run time, so beans
 /// take a `Supplier` of this record, and a batch of orders works with one version throughout.
@@ -16,11 +18,15 @@ public record OrderSettings(
         Vat vat) {
 
     /// Returns what an order keeps of these settings if it is placed now.
-    Conditions conditions() {
+    Conditions conditions(@Nullable Fulfilment wanted) {
         return new Conditions(
-                fulfilment.deliveryCost(),
-                fulfilment.deliveryFreeFrom(),
+                fulfilment.rateTo(wanted).orElseGet(this::homeRate),
                 vat.percent(),
                 law.withdrawalDays());
+    }
+
+    /// Returns the delivery rate that is assumed until a customer has given an address.
+    public DeliveryRate homeRate() {
+        return fulfilment.tariff().homeRate(law.country());
     }
 }

@@ -25,10 +25,13 @@ public record Thresholds(
     }
 
     /// Notes whether the delivery in this bill is free because of the order's size.
-    Thresholds withDelivery(Bill bill, @Nullable Fulfilment wanted, FulfilmentSettings settings) {
-        var cost = settings.deliveryCostOf(wanted);
-        var freeFrom = settings.deliveryFreeFrom();
-        return cost != null
+    Thresholds withDelivery(Bill bill, Order order, FulfilmentSettings settings) {
+
+        var rate = order.conditions().delivery();
+        long cost = rate.listPriceOf(bill.bottles());
+        var freeFrom = rate.freeFrom();
+        return settings.chargesDelivery(order.fulfilment())
+                        && cost > 0
                         && freeFrom != null
                         && bill.deliveryCost() == 0
                         && countedSubtotal(bill) >= freeFrom

@@ -7,6 +7,7 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -75,13 +76,9 @@ final class OrderRows {
                             column("placed_at", "timestamptz", Order::placedAt),
                             column("updated_at", "timestamptz", Order::updatedAt),
                             column(
-                                    "agreed_delivery_cost",
-                                    "bigint",
-                                    it -> it.conditions().deliveryCost()),
-                            column(
-                                    "agreed_free_from",
-                                    "bigint",
-                                    it -> it.conditions().deliveryFreeFrom()),
+                                    "delivery_rate",
+                                    "jsonb",
+                                    it -> json(it.conditions().delivery())),
                             column("vat_percent", "numeric", it -> it.conditions().vatPercent()),
                             column(
                                     "withdrawal_days",
@@ -103,6 +100,10 @@ final class OrderRows {
                             column("subtotal", "bigint", it -> it.bill().subtotal()),
                             column("discount", "bigint", it -> it.bill().discount()),
                             column("delivery_cost", "bigint", it -> it.bill().deliveryCost()),
+                            column(
+                                    "delivery_rate",
+                                    "jsonb",
+                                    it -> json(it.conditions().delivery())),
                             column("total", "bigint", Order::total),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
                             column("position", "integer", Order::position),
@@ -223,8 +224,7 @@ final class OrderRows {
 
     private static Conditions conditions(ResultSet row) throws SQLException {
         return new Conditions(
-                row.getLong("agreed_delivery_cost"),
-                row.getObject("agreed_free_from", Long.class),
+                JSON.readValue(row.getString("delivery_rate"), DeliveryRate.class),
                 row.getBigDecimal("vat_percent"),
                 row.getInt("withdrawal_days"));
     }

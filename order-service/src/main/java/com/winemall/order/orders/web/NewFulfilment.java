@@ -30,7 +30,7 @@ public record NewFulfilment(
     ///   object is the body
     /// @param home the shop's country
     /// @throws ProblemException if the request is incomplete, or the shop does not offer this
-    ///   fulfilment, does not send to the country, or has no such store
+    ///   fulfilment, does not send to the place, or has no such store
     public Fulfilment resolve(FulfilmentSettings settings, String home, String path) {
         if ((type == Fulfilment.Type.DELIVERY) != (address != null)) {
             throw ProblemException.invalid(
@@ -43,12 +43,7 @@ public record NewFulfilment(
             throw ProblemException.invalid(path + "note", "must be absent for PICKUP");
         }
         if (!settings.offers(type)) {
-            throw new ProblemException(
-                    OrderProblem.FULFILMENT_NOT_POSSIBLE,
-                    switch (type) {
-                        case PICKUP -> "Orders cannot be collected here: choose DELIVERY";
-                        case DELIVERY -> "This shop does not deliver: choose PICKUP in a store";
-                    });
+            throw notOffered(type);
         }
         if (address != null) {
             var delivery = address.delivery(note, home, path);
@@ -63,10 +58,19 @@ public record NewFulfilment(
                 .orElseThrow(() -> unknownStore(path + "storeId"));
     }
 
+    public static ProblemException notOffered(Fulfilment.Type type) {
+        return new ProblemException(
+                OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                switch (type) {
+                    case PICKUP -> "Orders cannot be collected here: choose DELIVERY";
+                    case DELIVERY -> "This shop does not deliver: choose PICKUP in a store";
+                });
+    }
+
     public static ProblemException countryNotServed() {
         return new ProblemException(
                 OrderProblem.COUNTRY_NOT_SERVED,
-                "Choose one of the countries in GET /api/addresses/rules");
+                "The shop does not deliver to this country or postal code. Choose another address");
     }
 
     public static ProblemException tooCheap() {
@@ -88,6 +92,7 @@ public record NewFulfilment(
             @Nullable @Size(max = 20) String postalCode,
             @NotBlank @Size(max = 200) String line1,
             @Nullable @Size(max = 200) String line2,
+            @Nullable @Size(max = 100) String town,
             @Nullable @Pattern(regexp = "[A-Z]{2}", message = "must be two capital letters: KR")
                     String country) {
 
@@ -105,6 +110,7 @@ public record NewFulfilment(
                             code,
                             normal(line1),
                             unlessBlank(line2),
+                            unlessBlank(town),
                             to);
             return Fulfilment.delivery(address).withNote(unlessBlank(note));
         }

@@ -41,7 +41,9 @@ public interface OrderProblem {
     Problem BOX_CLOSED = new Problem("BOX_CLOSED", 409, "Nothing can be added to that order");
     Problem BOX_NOT_PACKED = new Problem("BOX_NOT_PACKED", 409, "The box is not packed");
     Problem COUNTRY_NOT_SERVED =
-            new Problem("COUNTRY_NOT_SERVED", 409, "The shop does not send to this country");
+            new Problem("COUNTRY_NOT_SERVED", 409, "The shop does not send to this place");
+    Problem DELIVERY_ZONE_FIXED =
+            new Problem("DELIVERY_ZONE_FIXED", 409, "Delivery to this address has another price");
     Problem COUNTRY_FIXED = new Problem("COUNTRY_FIXED", 409, "Only staff can change the country");
     Problem TRACKING_NUMBER_IN_USE =
             new Problem(

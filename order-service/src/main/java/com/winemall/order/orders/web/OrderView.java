@@ -21,6 +21,7 @@ import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ public record OrderView(
         @Nullable PickupView pickup,
         @Nullable String pickupCode,
         @Nullable String termsVersion,
-        @Nullable Conditions conditions,
+        @Nullable AgreedConditions conditions,
         @Nullable String placedBy,
         @Nullable FulfilmentHold hold,
         @Nullable Instant addressChangedAt,
@@ -115,7 +116,7 @@ public record OrderView(
                         ? order.handover().pickup().code()
                         : null,
                 order.checkout().termsVersion(),
-                order.isPlaced() ? order.conditions() : null,
+                order.isPlaced() ? AgreedConditions.of(order.conditions()) : null,
                 placedBy == null ? null : placedBy.name(),
                 order.hold(),
                 order.handover().addressChangedAt(),
@@ -190,6 +191,23 @@ public record OrderView(
                     line.discount(),
                     line.hasRisen() ? line.shownPrice() : null,
                     line.packSize());
+        }
+    }
+
+    /// @param deliveryCost of one bottle in the order's zone, in minor units
+    @Schema(name = "Conditions")
+    public record AgreedConditions(
+            long deliveryCost,
+            @Nullable Long deliveryFreeFrom,
+            @Nullable BigDecimal vatPercent,
+            int withdrawalDays) {
+
+        static AgreedConditions of(Conditions agreed) {
+            return new AgreedConditions(
+                    agreed.delivery().lowestPrice(),
+                    agreed.delivery().freeFrom(),
+                    agreed.vatPercent(),
+                    agreed.withdrawalDays());
         }
     }
 }

@@ -30,12 +30,16 @@ enum Trait {
 
     /// Returns a hash of the letters and digits of the address without its recipient, or null if
     /// the order has no address. The second line is included, because it tells the flats of one
-    /// building apart.
+    /// building apart. The town counts only where there is no postal code, because it can be
+    /// spelled in many ways.
     static @Nullable String addressOf(SaleId event, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;
         }
-        var text = address.country() + address.postalCode() + address.lines();
+        var text =
+                address.country()
+                        + address.postalCode()
+                        + (address.postalCode().isEmpty() ? address.lines() : address.street());
         return hash(
                 event,
                 Normalizer.normalize(text, Normalizer.Form.NFKD)

@@ -158,12 +158,12 @@ class AllOrdersIT {
                         insert into customer_order (
                             id, customer_id, status, reason, lines, when_out_of_stock, wait_until,
                             version, placed_at, updated_at,
-                            agreed_delivery_cost, withdrawal_days)
+                            delivery_rate, withdrawal_days)
                         select :id::uuid, :customer, 'CANCELLED', 'OPERATOR',
                                jsonb_build_array(jsonb_build_object(
                                    'productId', :wine::text, 'title', jsonb_build_object('en', 'Almaviva'), 'unitPrice', 1000,
                                    'quantity', 1, 'discount', 0, 'writtenOff', 0, 'goodwill', 0)),
-                               'CANCEL', now(), 1, now(), now(), 0, 7
+                               'CANCEL', now(), 1, now(), now(), '{"prices":[{"cost":0}]}', 7
                         """)
                 .param("id", id)
                 .param("customer", kim.id().value())

@@ -99,8 +99,8 @@ class TodayIT {
                         with placed as (
                             insert into customer_order (id, customer_id, status, lines,
                                 when_out_of_stock, wait_until, version, placed_at, updated_at,
-                                agreed_delivery_cost, withdrawal_days)
-                            values (:id, :id, 'PREPARING', '[]', 'CANCEL', now(), 1, now(), now(), 0, 7))
+                                delivery_rate, withdrawal_days)
+                            values (:id, :id, 'PREPARING', '[]', 'CANCEL', now(), 1, now(), now(), '{"prices":[{"cost":0}]}', 7))
                         insert into payment (order_id, amount, status, attempt, authorize_until,
                             captured_at, updated_at, test)
                         values (:id, :amount, 'CAPTURED', 1, now(), :at::timestamptz, now(), :test)

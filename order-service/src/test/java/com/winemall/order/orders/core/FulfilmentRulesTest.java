@@ -15,6 +15,7 @@ import static com.winemall.order.orders.core.StoredOrder.completed;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
@@ -27,6 +28,7 @@ import com.winemall.order.orders.core.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.PaymentProvider.Captured;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -297,7 +299,7 @@ class FulfilmentRulesTest {
     @Test
     void an_order_keeps_the_days_for_a_withdrawal_under_which_it_was_placed() {
         var it = anOrder();
-        it.order.agree(new Conditions(0, null, null, 30));
+        it.order.agree(new Conditions(DeliveryRate.flat(0, null), null, 30));
         ship(it.paid(), PARCEL);
         does(it, FulfilmentRules::deliver);
 
@@ -437,7 +439,11 @@ class FulfilmentRulesTest {
         var it = anOrder(TO_ADDRESS).accepted();
         it.fulfilment =
                 new FulfilmentSettings(
-                        false, true, Duration.ZERO, List.of(), 0, null, List.of("JP", "FR"));
+                        false,
+                        true,
+                        Duration.ZERO,
+                        List.of(),
+                        Tariff.flat(0, null, List.of("JP", "FR")));
 
         assertThat(does(it, rules -> rules.changeAddress(in("US"), false)))
                 .isEqualTo(new Outcome.CountryNotServed());

@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.LocalizedText;
 import java.time.Duration;
 import java.util.List;
@@ -33,9 +34,10 @@ class FulfilmentSettingsTest {
                 new FulfilmentSettings(
                         true, true, Duration.ofDays(14), List.of(STORE), 3_000, 50_000L);
 
-        assertThat(settings.deliveryCostOf(sent, 49_999)).isEqualTo(3_000);
-        assertThat(settings.deliveryCostOf(sent, 50_000)).isZero();
-        assertThat(settings.deliveryCostOf(Fulfilment.pickup(STORE.id()), 49_999)).isZero();
+        var rate = settings.rateTo(sent).orElseThrow();
+        assertThat(rate.costOf(new Bottles(1), 49_999)).isEqualTo(3_000);
+        assertThat(rate.costOf(new Bottles(1), 50_000)).isZero();
+        assertThat(settings.chargesDelivery(Fulfilment.pickup(STORE.id()))).isFalse();
     }
 
     private static FulfilmentSettings settings(boolean pickup, boolean delivery, Store... stores) {

@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
@@ -151,12 +152,11 @@ class LockedOrderTest {
         onlySent.fulfilment =
                 new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 3_000, null);
 
-        assertThat(placed(anOrder(TO_ADDRESS)))
-                .extracting(OrderPlaced::deliveryCost, OrderPlaced::deliveryFreeFrom)
-                .containsExactly(3_000L, 100_000L);
-        assertThat(placed(onlySent).deliveryCost()).isEqualTo(3_000);
+        assertThat(placed(anOrder(TO_ADDRESS)).delivery())
+                .isEqualTo(DeliveryRate.flat(3_000, 100_000L));
+        assertThat(placed(onlySent).delivery()).isEqualTo(DeliveryRate.flat(3_000, null));
         assertThat(List.of(placed(anOrder()), placed(anOrder(Fulfilment.pickup(STORE.id())))))
-                .allMatch(it -> it.deliveryCost() == null && it.deliveryFreeFrom() == null);
+                .allMatch(it -> it.delivery() == null);
     }
 
     @ParameterizedTest

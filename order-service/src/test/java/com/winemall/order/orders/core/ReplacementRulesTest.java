@@ -39,7 +39,7 @@ class ReplacementRulesTest {
                 .extracting(Order::replaces, Order::customerId, Order::fulfilment)
                 .containsExactly(ID, CUSTOMER, TO_ADDRESS);
         assertThat(it.event(OrderPlaced.class))
-                .extracting(OrderPlaced::lines, OrderPlaced::deliveryCost)
+                .extracting(OrderPlaced::lines, OrderPlaced::delivery)
                 .containsExactly(List.of(new OrderLine(ALMAVIVA, 1, 0L)), null);
         assertThat(it.order.total()).isEqualTo(TOTAL);
     }

@@ -215,7 +215,7 @@ public final class StoredOrder {
     <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
         var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, law, vat);
         if (!order.isPlaced()) {
-            order.agree(settings.conditions());
+            order.agree(settings.conditions(order.fulfilment()));
         }
         var sources =
                 new OrderBatch.Sources(

@@ -24,7 +24,7 @@ class NewFulfilmentTest {
     void a_fulfilment_that_is_not_offered_is_refused() {
         var inKorea = new FulfilmentSettings(true, false, Duration.ofDays(14), STORES, 0, null);
         var abroad = new FulfilmentSettings(false, true, Duration.ofDays(14), List.of(), 0, null);
-        var address = new NewFulfilment.Address("Kim", "010", "04524", "Seoul", null, "KR");
+        var address = new NewFulfilment.Address("Kim", "010", "04524", "Seoul", null, null, "KR");
 
         assertThatThrownBy(() ->
                         new NewFulfilment(Fulfilment.Type.DELIVERY, null, address, null)
@@ -38,7 +38,8 @@ class NewFulfilmentTest {
 
     @Test
     void the_country_is_the_shops_and_a_post_code_is_needed_where_there_are_any() {
-        var address = new NewFulfilment.Address("Chan", "852", null, "1 Queen's Road", null, null);
+        var address =
+                new NewFulfilment.Address("Chan", "852", null, "1 Queen's Road", null, null, null);
 
         assertThat(address.delivery(" ", "HK", ""))
                 .isEqualTo(

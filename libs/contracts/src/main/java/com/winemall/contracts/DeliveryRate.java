@@ -1,0 +1,56 @@
+package com.winemall.contracts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga
+/// and order-service compute with it.
+///
+/// @param zone its name; absent if the shop has one price for all places
+/// @param prices from the smallest parcel to the largest
+/// @param freeFrom the price of the wines, in minor units and before a coupon, from which delivery
+///   is free
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record DeliveryRate(
+        @Nullable String zone, List<DeliveryPrice> prices, @Nullable Long freeFrom) {
+
+    public DeliveryRate {
+        prices = List.copyOf(prices);
+    }
+
+    /// Returns a rate with one price for any number of bottles.
+    public static DeliveryRate flat(long cost, @Nullable Long freeFrom) {
+        return new DeliveryRate(null, List.of(new DeliveryPrice(null, cost)), freeFrom);
+    }
+
+    /// @param subtotal the price of the wines before a coupon, in minor units
+    /// @return in minor units
+    public long costOf(Bottles bottles, long subtotal) {
+        return freeFrom != null && subtotal >= freeFrom ? 0 : listPriceOf(bottles);
+    }
+
+    /// Returns the cost that applies unless delivery is free. Bottles that do not fit into the
+    /// largest parcel travel in further ones.
+    public long listPriceOf(Bottles bottles) {
+        int count = bottles.count();
+        if (count == 0) {
+            return 0;
+        }
+        for (var price : prices) {
+            if (price.upTo() == null || count <= price.upTo()) {
+                return price.cost();
+            }
+        }
+        var largest = prices.getLast();
+        int size = Objects.requireNonNull(largest.upTo());
+        return Math.multiplyExact(largest.cost(), count / size)
+                + listPriceOf(new Bottles(count % size));
+    }
+
+    /// Returns the price of the smallest parcel.
+    public long lowestPrice() {
+        return prices.getFirst().cost();
+    }
+}

@@ -1,0 +1,101 @@
+package com.winemall.order.settings;
+
+import com.winemall.contracts.DeliveryPrice;
+import com.winemall.settings.DeliveryZone;
+import com.winemall.starter.web.ProblemException;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A [DeliveryZone] as the merchant enters it.
+record ZoneForm(
+        @NotBlank @Size(max = 40) String name,
+        @NotNull @Size(max = 250) List<@NotNull String> countries,
+        @NotNull @Size(max = 200) List<@NotNull @Size(max = 24) String> postalCodes,
+        @NotNull @Size(min = 1, max = 12) List<@NotNull @Valid ZonePriceForm> prices,
+        @Nullable @Min(0) @Max(SettingsForms.AMOUNT_MAX) Long freeFrom) {
+
+    /// The longest postal codes have ten characters without their separators. Nine are enough to
+    /// name a place, and a range that was written with a hyphen, such as `63000-63644`, is then
+    /// refused.
+    private static final int BEGINNING_MAX = 9;
+
+    record ZonePriceForm(
+            @Nullable @Min(1) @Max(10_000) Integer upTo,
+            @Min(0) @Max(SettingsForms.AMOUNT_MAX) long cost) {}
+
+    /// @throws ProblemException for a value that the annotations cannot refuse
+    static List<DeliveryZone> zones(List<ZoneForm> forms) {
+        List<DeliveryZone> zones = new ArrayList<>();
+        for (var form : forms) {
+            var path = "value.zones[" + zones.size() + "].";
+            var zone = form.zone(path);
+            if (zones.stream().anyMatch(it -> Objects.equals(it.name(), zone.name()))) {
+                throw ProblemException.invalid(
+                        path + "name", "must differ from those of the other zones");
+            }
+            zones.add(zone);
+        }
+        return List.copyOf(zones);
+    }
+
+    private DeliveryZone zone(String path) {
+        if (!postalCodes.isEmpty() && countries.size() != 1) {
+            throw ProblemException.invalid(
+                    path + "countries", "must be one country if the zone has postal codes");
+        }
+        requireRisingPrices(path + "prices");
+        return new DeliveryZone(
+                name.strip(),
+                countries.stream()
+                        .map(it -> SettingsForms.requireCountry(path + "countries", it))
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                postalCodes.stream().map(it -> plain(path + "postalCodes", it)).distinct().toList(),
+                prices.stream().map(it -> new DeliveryPrice(it.upTo(), it.cost())).toList(),
+                freeFrom);
+    }
+
+    /// If fewer bottles could cost more, giving one up could raise the price of the parcel.
+    private void requireRisingPrices(String field) {
+        for (int i = 1; i < prices.size(); i++) {
+            var smaller = prices.get(i - 1);
+            var larger = prices.get(i);
+            if (smaller.upTo() == null
+                    || (larger.upTo() != null && larger.upTo() <= smaller.upTo())
+                    || larger.cost() < smaller.cost()) {
+                throw ProblemException.invalid(
+                        field,
+                        "must each be for more bottles than the one before, and not cost less");
+            }
+        }
+    }
+
+    private static String plain(String field, String entry) {
+        var ends =
+                Stream.of(entry.split(Pattern.quote(DeliveryZone.RANGE), -1))
+                        .map(DeliveryZone::plain)
+                        .toList();
+        var first = ends.getFirst();
+        var last = ends.getLast();
+        if (ends.size() > 2
+                || first.isEmpty()
+                || first.length() > BEGINNING_MAX
+                || first.length() != last.length()
+                || first.compareTo(last) > 0) {
+            throw ProblemException.invalid(
+                    field, "must be beginnings such as 63, or ranges such as 63000..63644");
+        }
+        return String.join(DeliveryZone.RANGE, ends);
+    }
+}
