@@ -11,6 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WireName;
@@ -241,14 +242,28 @@ public sealed interface OrderEvent extends Message {
 
     /// The customer has declared the withdrawal from the purchase of these units, and will give
     /// them back.
+    ///
+    /// @param reason absent counts as a change of mind
     @WireName("WithdrawalRequested")
     record WithdrawalRequested(
             OrderId orderId,
             long version,
             CustomerId customerId,
             PricedLine line,
-            Instant requestedAt)
-            implements OrderEvent {}
+            Instant requestedAt,
+            @Nullable ReturnReason reason)
+            implements OrderEvent {
+
+        /// Creates a withdrawal without a reason.
+        public WithdrawalRequested(
+                OrderId orderId,
+                long version,
+                CustomerId customerId,
+                PricedLine line,
+                Instant requestedAt) {
+            this(orderId, version, customerId, line, requestedAt, null);
+        }
+    }
 
     /// A withdrawal has ended without a refund.
     ///
@@ -302,6 +317,8 @@ public sealed interface OrderEvent extends Message {
     /// @param repriced as in `OrderReduced`; the refund is smaller by this amount
     /// @param deduction what staff have chosen not to refund for the removed units, in minor units;
     ///   absent if there is none
+    /// @param delivery the part of the amount that is for the delivery; absent if there is none
+    /// @param bought the units that were paid for; absent if the order still has all of them
     @WireName("OrderRefunded")
     record OrderRefunded(
             OrderId orderId,
@@ -315,11 +332,45 @@ public sealed interface OrderEvent extends Message {
             List<PricedLine> removed,
             List<PricedLine> kept,
             @Nullable Long repriced,
-            @Nullable Long deduction)
+            @Nullable Long deduction,
+            @Nullable Long delivery,
+            @Nullable List<PricedLine> bought)
             implements OrderEvent {
         public OrderRefunded {
             removed = List.copyOf(removed);
             kept = List.copyOf(kept);
+            bought = bought == null ? null : List.copyOf(bought);
+        }
+
+        /// Creates a refund that names neither a delivery cost nor what was bought.
+        public OrderRefunded(
+                OrderId orderId,
+                long version,
+                CustomerId customerId,
+                long amount,
+                Instant refundedAt,
+                @Nullable String settlement,
+                @Nullable String message,
+                boolean inFull,
+                List<PricedLine> removed,
+                List<PricedLine> kept,
+                @Nullable Long repriced,
+                @Nullable Long deduction) {
+            this(
+                    orderId,
+                    version,
+                    customerId,
+                    amount,
+                    refundedAt,
+                    settlement,
+                    message,
+                    inFull,
+                    removed,
+                    kept,
+                    repriced,
+                    deduction,
+                    null,
+                    null);
         }
     }
 

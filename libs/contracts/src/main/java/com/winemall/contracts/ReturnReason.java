@@ -1,0 +1,15 @@
+package com.winemall.contracts;
+
+/// Why a customer gives bottles back.
+public enum ReturnReason {
+    CHANGED_MIND,
+    /// The bottle broke or leaked.
+    DAMAGED,
+    /// The wine is corked or spoilt.
+    FAULTY,
+    WRONG_WINE;
+
+    public boolean isShopsFault() {
+        return this != CHANGED_MIND;
+    }
+}
