@@ -19,6 +19,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.DeliveryPrice;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.PricedLine;
@@ -178,6 +180,31 @@ class DeciderTest {
 
         assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(total);
         assertThat(outcome(decision, OrderCompleted.class).subtotal()).isEqualTo(60_000);
+    }
+
+    @Test
+    void a_case_is_delivered_at_the_price_of_its_bottles() {
+        var prices = List.of(new DeliveryPrice(6, 6_000), new DeliveryPrice(12, 9_000));
+        var order = SagaFixtures.sentAt(anOrder(), new DeliveryRate("Jeju", prices, null));
+        var twoCases =
+                new PricedLine(
+                        order.lines().getFirst().productId(),
+                        LocalizedText.of("Almaviva"),
+                        30_000,
+                        2,
+                        6);
+
+        var decision =
+                reply(
+                        started(order),
+                        new StockReserved(
+                                command(order, "check-stock", "forward"),
+                                order.orderId(),
+                                List.of(twoCases),
+                                false,
+                                HELD_UNTIL));
+
+        assertThat(outcome(decision, OrderCompleted.class).total()).isEqualTo(69_000);
     }
 
     @ParameterizedTest

@@ -44,6 +44,14 @@ class SettingsIT {
             {"type":"DELIVERY","address":{"recipient":"Kim","phone":"010","postalCode":"04524","line1":"Seoul"}}\
             """;
 
+    private static final String ZONES =
+            """
+            {"offered":true,"cost":0,"countries":[],"zones":[
+             {"name":"Mainland","countries":["KR"],"postalCodes":[],"prices":[{"cost":3000}]},
+             {"name":"Jeju","countries":["KR"],"postalCodes":["63000 .. 63644"],
+              "prices":[{"upTo":2,"cost":6000},{"upTo":12,"cost":9000}]}]}
+            """;
+
     @AutoClose private final Shop shop;
 
     private final RewindGate gate;
@@ -180,6 +188,48 @@ class SettingsIT {
 
         assertThat(charged).contains(2_000L, 4_000L, 1_000L).doesNotContain(9_000L);
         await().untilAsserted(() -> assertThat(shop.brokenChecks()).isEmpty());
+    }
+
+    @Test
+    void an_order_pays_what_was_quoted_for_its_zone() {
+        save("delivery", ZONES).expect(200);
+        var quotes = "/api/addresses/quotes";
+        var order = shop.accepted();
+        var toJeju = TO_ADDRESS.replace("\"04524\"", "\"63122\",\"town\":\"Jeju\"");
+        var query = "{\"postalCode\":\"63122\",\"orderId\":\"%s\"}".formatted(order);
+
+        var ofCart =
+                shop.customer.post(
+                        quotes, "{\"postalCode\":\"63122\",\"bottles\":13,\"subtotal\":1}");
+        var ofOrder = shop.customer.post(quotes, query);
+        shop.customer.put("/api/orders/" + order + "/fulfilment", toJeju).expect(200);
+        shop.pay(order);
+
+        assertThat(ofCart.number("cost")).isEqualTo(15_000);
+        assertThat(ofOrder.number("cost")).isEqualTo(9_000);
+        var paid = shop.get(order);
+        assertThat(paid.number("total")).isEqualTo(Shop.TOTAL + 9_000);
+        assertThat(paid.number("/conditions/deliveryCost")).isEqualTo(6_000);
+        assertThat(paid.text("/fulfilment/address/town")).isEqualTo("Jeju");
+        shop.admin.post(quotes, query).expect(404);
+        shop.customer
+                .post(quotes, "{\"country\":\"US\",\"bottles\":1,\"subtotal\":1}")
+                .assertProblem(409, "COUNTRY_NOT_SERVED");
+        await().untilAsserted(() -> assertThat(shop.brokenChecks()).isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Jeju, Mainland, name",
+        ".., -, postalCodes",
+        "63644, 62000, postalCodes",
+        "9000, 5000, prices",
+        ":12, :2, prices",
+        "6000, 99, prices"
+    })
+    void a_faulty_zone_is_refused(String right, String wrong, String field) {
+        assertThat(save("delivery", ZONES.replace(right, wrong)).invalidField())
+                .isEqualTo("value.zones[1]." + field);
     }
 
     @Test

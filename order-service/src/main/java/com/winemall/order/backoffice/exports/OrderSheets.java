@@ -28,6 +28,7 @@ import static com.winemall.order.backoffice.workbooks.Heading.SKU;
 import static com.winemall.order.backoffice.workbooks.Heading.STATUS;
 import static com.winemall.order.backoffice.workbooks.Heading.STORE;
 import static com.winemall.order.backoffice.workbooks.Heading.SUBTOTAL;
+import static com.winemall.order.backoffice.workbooks.Heading.TOWN;
 import static com.winemall.order.backoffice.workbooks.Heading.TRACKING_NUMBER;
 import static com.winemall.order.backoffice.workbooks.Heading.UNIT_PRICE;
 import static com.winemall.order.backoffice.workbooks.Heading.VAT;
@@ -71,6 +72,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
                     PHONE,
                     POSTAL_CODE,
                     ADDRESS,
+                    TOWN,
                     COUNTRY,
                     NOTE,
                     CARRIER,
@@ -155,7 +157,8 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
                 address == null ? null : address.recipient(),
                 address == null ? null : address.phone(),
                 address == null ? null : address.postalCode(),
-                address == null ? null : address.lines(),
+                address == null ? null : address.street(),
+                address == null ? null : address.town(),
                 address == null ? null : address.country(),
                 wanted == null ? null : wanted.note(),
                 shipment == null ? null : shipment.carrier(),

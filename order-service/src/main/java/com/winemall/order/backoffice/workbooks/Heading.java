@@ -40,6 +40,7 @@ public enum Heading {
     RECIPIENT(20),
     PHONE(16),
     POSTAL_CODE(10),
+    TOWN(16),
     ADDRESS(44),
     COUNTRY(9),
     NOTE(28),

@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -34,10 +35,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         var bill = order.bill();
         var rate = settings().rateFor(order, wanted);
-        long deliveryCost =
-                settings().chargesDelivery(wanted)
-                        ? rate.costOf(bill.bottles(), order.thresholds().countedSubtotal(bill))
-                        : 0;
+        long deliveryCost = settings().chargesDelivery(wanted) ? deliveryCostAlone(order, rate) : 0;
         if (bill.subtotal() - bill.discount() + deliveryCost
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
@@ -46,6 +44,11 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         order.handover().choose(wanted, deliveryCost);
         order.setThresholds(order.thresholds().withDelivery(order.bill(), order, settings()));
         return new Outcome.Done(order);
+    }
+
+    /// Returns what an unpaid order pays for delivery at this rate if it shares no box.
+    public static long deliveryCostAlone(Order order, DeliveryRate rate) {
+        return rate.costOf(order.bottles(), order.thresholds().countedSubtotal(order.bill()));
     }
 
     /// Changes the address and the note, which is possible until the order is packed. The amount
@@ -96,7 +99,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (settings().rateTo(wanted).equals(settings().rateTo(order.fulfilment()))) {
             return true;
         }
-        return order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox()
+        boolean isBoxPaid =
+                order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox();
+        return isBoxPaid
                 ? byStaff || !isDearer(wanted)
                 : settings().rateFor(order, wanted).equals(order.conditions().delivery());
     }
@@ -104,15 +109,14 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     /// Returns whether the order's box would cost more there. The list prices count, too, because
     /// the customer can still cancel the bottles that make delivery free.
     private boolean isDearer(Fulfilment wanted) {
-        var bills =
-                Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream())
-                        .filter(it -> !it.status().isEnded())
-                        .map(Order::bill)
-                        .toList();
+        var box = Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList();
+        var first =
+                box.stream().filter(it -> !it.handover().isAddedToBox()).findFirst().orElse(order);
+        var bills = box.stream().filter(it -> !it.status().isEnded()).map(Order::bill).toList();
         var bottles = Bottles.sum(bills, Bill::bottles);
         long subtotal = bills.stream().mapToLong(Bill::subtotal).sum();
-        var here = order.conditions().delivery();
-        var there = settings().rateFor(order, wanted);
+        var here = first.conditions().delivery();
+        var there = settings().rateFor(first, wanted);
         return there.costOf(bottles, subtotal) > here.costOf(bottles, subtotal)
                 || there.listPriceOf(bottles) > here.listPriceOf(bottles);
     }

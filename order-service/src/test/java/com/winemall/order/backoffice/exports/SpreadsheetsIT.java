@@ -64,7 +64,7 @@ class SpreadsheetsIT {
         var address =
                 """
                 {"type":"DELIVERY","address":{"recipient":"김서연","phone":"01012345678",
-                 "postalCode":"04524","line1":"=세종대로 <110>","country":"KR"}}
+                 "postalCode":"04524","line1":"=세종대로 <110>","town":"서울","country":"KR"}}
                 """;
         jdbc.sql("update customer_order set fulfilment = :address::jsonb where id = :id")
                 .param("address", address)
@@ -82,7 +82,8 @@ class SpreadsheetsIT {
                         "김서연",
                         "01012345678",
                         "04524",
-                        "=세종대로 <110>");
+                        "=세종대로 <110>",
+                        "서울");
     }
 
     @Test

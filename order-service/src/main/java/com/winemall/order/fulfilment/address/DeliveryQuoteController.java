@@ -1,0 +1,90 @@
+package com.winemall.order.fulfilment.address;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentRules;
+import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.web.NewFulfilment;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Tells what delivery to a place would cost, so that no page has to know the tariff.
+@Tag(name = "Address")
+@RestController
+class DeliveryQuoteController {
+
+    private final Orders orders;
+    private final Supplier<OrderSettings> settings;
+
+    DeliveryQuoteController(Orders orders, Supplier<OrderSettings> settings) {
+        this.orders = orders;
+        this.settings = settings;
+    }
+
+    /// A POST keeps the postal code out of the logs of proxies.
+    @Operation(summary = "Get the cost of delivery to a place")
+    @PostMapping("/api/addresses/quotes")
+    DeliveryQuote quote(Caller caller, @Valid @RequestBody DeliveryQuery body) {
+        var today = rateAt(body);
+        var id = body.orderId();
+        if (id != null) {
+            var order =
+                    orders.find(new OrderId(id))
+                            .filter(it -> it.customerId().equals(caller.id()))
+                            .orElseThrow(() -> OrderProblem.notFound(id));
+            var rate = order.conditions().rateInZoneOf(today);
+            return new DeliveryQuote(
+                    FulfilmentRules.deliveryCostAlone(order, rate), rate.freeFrom());
+        }
+        if (body.bottles() == null || body.subtotal() == null) {
+            throw ProblemException.invalid(
+                    "orderId", "must be given unless bottles and subtotal are");
+        }
+        return new DeliveryQuote(
+                today.costOf(new Bottles(body.bottles()), body.subtotal()), today.freeFrom());
+    }
+
+    private DeliveryRate rateAt(DeliveryQuery place) {
+        var current = settings.get();
+        if (!current.fulfilment().delivery()) {
+            throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);
+        }
+        return current.fulfilment()
+                .tariff()
+                .rateAt(
+                        Objects.requireNonNullElse(place.country(), current.law().country()),
+                        Objects.requireNonNullElse(place.postalCode(), ""))
+                .orElseThrow(NewFulfilment::countryNotServed);
+    }
+
+    /// @param country the shop's if absent
+    /// @param bottles of a cart, in which a case counts as its bottles
+    /// @param subtotal of a cart before a coupon, in minor units
+    /// @param orderId an unpaid order of the caller, instead of a cart
+    record DeliveryQuery(
+            @Nullable @Size(max = 2) String country,
+            @Nullable @Size(max = 20) String postalCode,
+            @Nullable @Min(0) @Max(1_000_000) Integer bottles,
+            @Nullable @Min(0) Long subtotal,
+            @Nullable UUID orderId) {}
+
+    /// Both amounts are in minor units.
+    record DeliveryQuote(long cost, @Nullable Long freeFrom) {}
+}
