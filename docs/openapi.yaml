@@ -1442,6 +1442,34 @@ paths:
       summary: Rename a group of customers
       tags:
       - CustomerGroup
+  /api/customer-groups/{id}/claim-links:
+    post:
+      operationId: groupInvitationInviteGroup
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: includeRefusing
+        required: false
+        schema:
+          type: boolean
+          default: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GroupInvitations"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send a group the links that claim its imported accounts
+      tags:
+      - GroupInvitation
   /api/customer-groups/{id}/members:
     get:
       operationId: customerGroupGroupMembers
@@ -7507,6 +7535,17 @@ paths:
         schema:
           type: string
       - in: query
+        name: consentsGivenWhere
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: consentsGivenUntil
+        required: false
+        schema:
+          type: string
+          format: date
+      - in: query
         name: dryRun
         required: false
         schema:
@@ -8511,6 +8550,7 @@ components:
           - LINK
           - STAFF
           - IMPORT
+          - AGE_CHECK
       required:
       - agreed
       - decidedAt
@@ -9417,6 +9457,24 @@ components:
           format: password
       required:
       - token
+    ConsentStatement:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+        givenUntil:
+          type: string
+          format: date
+        givenWhere:
+          type: string
+      required:
+      - at
+      - by
+      - givenUntil
+      - givenWhere
     Contact:
       type: object
       properties:
@@ -9573,6 +9631,8 @@ components:
             $ref: "#/components/schemas/AdvertisingChoice"
         block:
           $ref: "#/components/schemas/AccountBlock"
+        consentStatement:
+          $ref: "#/components/schemas/ConsentStatement"
         groups:
           type: array
           items:
@@ -9604,6 +9664,9 @@ components:
           - UNUSABLE_NAME
           - CONSENT_WITHOUT_DATE
           - UNREADABLE_DATE
+          - UNKNOWN_ANSWER
+          - CONSENT_ENDED
+          - AGREED_SINCE
           - DECIDED_SINCE
           - OLD_CONSENT
           - GROUP_LEFT_OUT
@@ -10482,6 +10545,22 @@ components:
             format: uuid
           maxItems: 1000
           minItems: 0
+    GroupInvitations:
+      type: object
+      properties:
+        invited:
+          type: integer
+          format: int32
+        invitedBefore:
+          type: integer
+          format: int32
+        refusing:
+          type: integer
+          format: int32
+      required:
+      - invited
+      - invitedBefore
+      - refusing
     GroupMember:
       type: object
       properties:

@@ -155,6 +155,9 @@ export interface paths {
         put: operations["customerGroupRenameGroup"];
         delete: operations["customerGroupDeleteGroup"];
     };
+    "/api/customer-groups/{id}/claim-links": {
+        post: operations["groupInvitationInviteGroup"];
+    };
     "/api/customer-groups/{id}/members": {
         get: operations["customerGroupGroupMembers"];
         post: operations["customerGroupChangeGroupMembers"];
@@ -855,7 +858,7 @@ export interface components {
         AdvertisingChoice: {
             agreed: boolean;
             decidedAt: string;
-            source: "SIGN_UP" | "ACCOUNT" | "LINK" | "STAFF" | "IMPORT";
+            source: "SIGN_UP" | "ACCOUNT" | "LINK" | "STAFF" | "IMPORT" | "AGE_CHECK";
         };
         AdvertisingWish: {
             agreed: boolean;
@@ -1120,6 +1123,12 @@ export interface components {
         Confirmation: {
             token: string;
         };
+        ConsentStatement: {
+            at: string;
+            by: string;
+            givenUntil: string;
+            givenWhere: string;
+        };
         Contact: {
             email: string;
             locale: string;
@@ -1167,6 +1176,7 @@ export interface components {
         CustomerRecord: {
             advertising: components["schemas"]["AdvertisingChoice"][];
             block?: components["schemas"]["AccountBlock"];
+            consentStatement?: components["schemas"]["ConsentStatement"];
             groups: string[];
             importedAt?: string;
             note?: string;
@@ -1174,7 +1184,7 @@ export interface components {
         CustomerRemark: {
             count: number;
             leftOut: boolean;
-            remark: "NO_ADDRESS" | "REPEATED" | "LEFT" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
+            remark: "NO_ADDRESS" | "REPEATED" | "LEFT" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
             rows: components["schemas"]["NamedRow"][];
         };
         CustomerSales: {
@@ -1443,6 +1453,11 @@ export interface components {
         GroupChange: {
             add?: string[];
             remove?: string[];
+        };
+        GroupInvitations: {
+            invited: number;
+            invitedBefore: number;
+            refusing: number;
         };
         GroupMember: {
             email: string;
@@ -3901,6 +3916,24 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    groupInvitationInviteGroup: {
+        parameters: {
+            query?: {
+                includeRefusing?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["GroupInvitations"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -7265,6 +7298,8 @@ export interface operations {
             query?: {
                 group?: string;
                 locale?: string;
+                consentsGivenWhere?: string;
+                consentsGivenUntil?: string;
                 dryRun?: boolean;
                 titleRow?: number | null;
                 columns?: string | null;

@@ -26,6 +26,7 @@ export function CustomerRecord({ of: member, reload }: Props) {
   const loaded = useLoaded(apiPath("/api/users/{id}/record", { id: member.id }));
   const spending = useLoaded(apiPath("/api/customers/{id}/spending", { id: member.id })).data;
   const record = loaded.data;
+  const statement = record?.consentStatement;
   const changed = async () => void (await Promise.all([loaded.reload(), reload()]));
   const list = text.customerList;
   const consentAt = member.advertisingConsentAt;
@@ -86,6 +87,16 @@ export function CustomerRecord({ of: member, reload }: Props) {
                   </li>
                 ))}
               </ul>
+              {statement && (
+                <p class="customer-note">
+                  {words.stated({
+                    by: statement.by,
+                    day: date(statement.at),
+                    until: statement.givenUntil,
+                    where: statement.givenWhere,
+                  })}
+                </p>
+              )}
             </details>
           )}
         </>

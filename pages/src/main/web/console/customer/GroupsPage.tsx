@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -18,6 +19,14 @@ const Name = ({ value = "" }) => (
 /** Creates, renames and deletes the merchant's groups of customers. */
 export function GroupsPage() {
   const { data: groups, isAway, reload } = useGroups();
+  const [outcome, setOutcome] = useState("");
+  const invite = async (id: string, name: string, includeRefusing: boolean) => {
+    const counts = await call(
+      "POST",
+      apiPath("/api/customer-groups/{id}/claim-links", { id, includeRefusing }),
+    );
+    setOutcome(words.invited({ name, ...counts }));
+  };
   return (
     <Board title={text.areas.customerGroups}>
       <Section title={words.all} span={8}>
@@ -42,6 +51,18 @@ export function GroupsPage() {
                   <td class="amount">{number(members)}</td>
                   <td class="amount">{number(consenting)}</td>
                   <td class="amount">
+                    <ConfirmButton
+                      label={words.invite}
+                      title={words.inviteTitle({ name })}
+                      keep={words.notNow}
+                      action={(fields) => invite(id, name, "includeRefusing" in fields)}
+                    >
+                      <p>{words.inviteDetail}</p>
+                      <label class="check">
+                        <input type="checkbox" name="includeRefusing" />
+                        <span>{words.includeRefusing}</span>
+                      </label>
+                    </ConfirmButton>
                     <ConfirmButton
                       label={words.rename}
                       title={words.renameTitle({ name })}
@@ -70,6 +91,9 @@ export function GroupsPage() {
             </tbody>
           </Table>
         )}
+        <p role="status" class={outcome && "notice success"}>
+          {outcome}
+        </p>
         {isAway && <p role="status">{text.partAway}</p>}
         {groups?.length === 0 && <p class="soft">{words.none}</p>}
       </Section>

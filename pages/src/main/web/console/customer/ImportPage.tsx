@@ -24,6 +24,8 @@ type Outcome = { report: Report; confirm?: () => Promise<Report> };
 
 const words = text.customerImport;
 
+const OPTIONS = ["group", "locale", "consentsGivenWhere", "consentsGivenUntil"] as const;
+
 /** Imports customers from a file, after the merchant has seen what that will do. */
 export function ImportPage() {
   const [outcome, setOutcome] = useState<Outcome>();
@@ -32,7 +34,7 @@ export function ImportPage() {
   const forget = () => setOutcome(undefined);
 
   const check = async ({ query, body, headers }: ChosenFile, inputs: Record<string, string>) => {
-    const chosen = { ...query, ...entered(new URLSearchParams(inputs), ["group", "locale"]) };
+    const chosen = { ...query, ...entered(new URLSearchParams(inputs), OPTIONS) };
     const send = (dryRun?: true) =>
       call("POST", apiPath("/api/users/imports", { ...chosen, dryRun }), { body, headers });
     setOutcome({ report: await send(true), confirm: () => send() });
@@ -71,6 +73,7 @@ export function ImportPage() {
               <LanguageOptions />
             </select>
           </div>
+          <Statement onInput={forget} />
         </FileImport>
       </Section>
       {outcome && (
@@ -83,6 +86,34 @@ export function ImportPage() {
         />
       )}
     </Board>
+  );
+}
+
+/** The merchant's statement about the consents that have no date. It needs both fields, or none. */
+function Statement({ onInput }: { onInput: () => void }) {
+  const [isBegun, setBegun] = useState(false);
+  const changed = ({ currentTarget }: { currentTarget: HTMLElement }) => {
+    setBegun([...currentTarget.querySelectorAll("input")].some((input) => input.value));
+    onInput();
+  };
+  return (
+    <div class="stack" onInput={changed}>
+      <p>{words.statement}</p>
+      <Field
+        name="consentsGivenWhere"
+        label={words.givenWhere}
+        hint={words.givenWhereHint}
+        maxLength={200}
+        required={isBegun}
+      />
+      <Field
+        type="date"
+        name="consentsGivenUntil"
+        label={words.givenUntil}
+        hint={words.givenUntilHint}
+        required={isBegun}
+      />
+    </div>
   );
 }
 

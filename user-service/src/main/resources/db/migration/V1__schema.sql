@@ -42,6 +42,12 @@ create table member (
     advertising_source     text,
     unsubscribe_token      text,
 
+    -- The merchant's statement, if a consent was imported without its date.
+    consent_given_where    text,
+    consent_given_until    date,
+    consent_stated_by      text, -- the name of the administrator
+    consent_stated_at      timestamptz,
+
     blocked_at             timestamptz,
     blocked_by             text, -- the name of the member of staff
     block_reason           text,
@@ -56,6 +62,8 @@ create table member (
         email_confirmed = (confirmed_mailbox is not null) and email_confirmed = (confirmed_at is not null)),
     constraint member_advertising_decision_is_whole check (
         num_nulls(advertising_agreed, advertising_decided_at, advertising_source, unsubscribe_token) in (0, 4)),
+    constraint member_consent_statement_is_whole check (
+        num_nulls(consent_given_where, consent_given_until, consent_stated_by, consent_stated_at) in (0, 4)),
     constraint member_block_is_whole check (num_nulls(blocked_at, blocked_by, block_reason) in (0, 3))
 );
 

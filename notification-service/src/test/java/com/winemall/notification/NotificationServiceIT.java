@@ -56,6 +56,7 @@ import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.customer.ConsentRenewals;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailPriority;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.provider.ses.SesServer.Answer;
@@ -479,6 +480,24 @@ class NotificationServiceIT {
 
         assertThat(SES.mailsTo(address).getFirst().subject())
                 .endsWith("A passkey was added to your account");
+    }
+
+    @Test
+    void the_invitation_to_a_group_has_its_link_and_waits_like_an_announcement() {
+        try (var links = TestTopic.open(Topics.USER_LINKS)) {
+            links.send(
+                    new LinkRequest.AccountClaimRequested(
+                            customer, 1, address, "en", SEALED, true, Instant.now()));
+        }
+
+        await().until(() -> !SES.mailsTo(address).isEmpty());
+
+        assertThat(SES.mailsTo(address).getFirst().text())
+                .contains("/claim?token=")
+                .doesNotContain(SEALED);
+        var priority = jdbc.sql("select priority from mail where address = ?").param(address);
+        assertThat(priority.query(Integer.class).single())
+                .isEqualTo(MailPriority.ANNOUNCEMENT.rank);
     }
 
     @Test

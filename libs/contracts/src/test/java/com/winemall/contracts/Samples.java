@@ -939,7 +939,7 @@ final class Samples {
         add(
                 topic,
                 new LinkRequest.AccountClaimRequested(
-                        CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
+                        CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", true, AT));
     }
 
     private <M extends Message> void add(Topic<? super M> topic, M message) {

@@ -133,6 +133,15 @@ final class ColumnGuesses {
         return matches;
     }
 
+    /// Returns every column, from 0, that has one of the field's titles.
+    List<Integer> titledAs(String field, TitledSheet sheet) {
+        var known = keys.getOrDefault(field, List.of());
+        return IntStream.range(0, sheet.width())
+                .filter(it -> known.contains(key(sheet.titles().cell(it))))
+                .boxed()
+                .toList();
+    }
+
     private static boolean fits(TitledSheet sheet, int column, ImportField.Shape shape) {
         long passing = sheet.values(column).filter(shape.test()).count();
         return passing > 0 && passing * 2 >= sheet.values(column).count();

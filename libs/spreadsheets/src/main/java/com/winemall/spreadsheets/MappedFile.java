@@ -2,13 +2,15 @@ package com.winemall.spreadsheets;
 
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellReference;
 
-/// A file whose columns are chosen. Its rows give only the cells of those columns, so an import
-/// cannot take a value from any other.
+/// A file whose columns are chosen. Its rows give the cells of those columns. Only [Row#all] looks
+/// into others.
 public final class MappedFile {
 
     /// The replacement character, which stands for a letter that could not be decoded.
@@ -18,6 +20,7 @@ public final class MappedFile {
     private final TitledSheet sheet;
     private final Map<String, Integer> columns;
     private final Origin origin;
+    private final Map<String, List<Integer>> titledColumns = new HashMap<>();
 
     /// @param columns of the fields that have one, from 0
     MappedFile(
@@ -135,6 +138,18 @@ public final class MappedFile {
         /// Returns an empty text if the cell is empty, or the field has no column.
         public String get(String field) {
             return cells.cell(columns.getOrDefault(field, -1));
+        }
+
+        /// Returns the texts in the field's column and in all others with one of its titles,
+        /// whether they are chosen or not. This is for a value that an import must not overlook.
+        public List<String> all(String field) {
+            var titled =
+                    titledColumns.computeIfAbsent(
+                            field, _ -> new ColumnGuesses(layout).titledAs(field, sheet));
+            return Stream.concat(Stream.of(get(field)), titled.stream().map(cells::cell))
+                    .filter(it -> !it.isEmpty())
+                    .distinct()
+                    .toList();
         }
 
         /// Returns the fields whose cells have the replacement character U+FFFD.

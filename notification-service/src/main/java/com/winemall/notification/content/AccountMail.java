@@ -33,6 +33,9 @@ public sealed interface AccountMail extends MailContent {
     /// @param token of the link that claims an imported account
     record AccountClaim(String token) implements AccountMail, WithLink {}
 
+    /// An [AccountClaim] that goes to a whole group, and so waits for more urgent mails.
+    record AccountInvitation(String token) implements AccountMail, WithLink {}
+
     /// @param orderId the order that was large enough
     record BecameVip(OrderId orderId) implements AccountMail {}
 

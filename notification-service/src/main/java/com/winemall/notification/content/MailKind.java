@@ -39,6 +39,7 @@ public enum MailKind {
     PASSKEY_ADDED(AccountMail.PasskeyAdded.class),
     STAFF_INVITATION(AccountMail.StaffInvitation.class),
     ACCOUNT_CLAIM(AccountMail.AccountClaim.class),
+    ACCOUNT_INVITATION(AccountMail.AccountInvitation.class),
     CONSENT_GIVEN(AccountMail.ConsentGiven.class),
     CONSENT_WITHDRAWN(AccountMail.ConsentWithdrawn.class),
     CONSENT_RENEWAL(AccountMail.ConsentRenewal.class),
@@ -112,8 +113,13 @@ public enum MailKind {
 
     /// File name of its template without the extension: `order-accepted`.
     public String templateName() {
-        // A test has to look exactly like the announcement.
-        var shown = this == ANNOUNCEMENT_TEST ? ANNOUNCEMENT : this;
+        var shown =
+                switch (this) {
+                    // A test has to look exactly like the announcement.
+                    case ANNOUNCEMENT_TEST -> ANNOUNCEMENT;
+                    case ACCOUNT_INVITATION -> ACCOUNT_CLAIM;
+                    default -> this;
+                };
         return shown.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -64,7 +64,9 @@ class LinkListener extends MailListener<LinkRequest> {
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new AccountMail.AccountClaim(it.token()));
+                            it.toGroup()
+                                    ? new AccountMail.AccountInvitation(it.token())
+                                    : new AccountMail.AccountClaim(it.token()));
             case LinkRequest.PasskeyAdded it ->
                     mail(
                             it.customerId() + "/" + it.at(),

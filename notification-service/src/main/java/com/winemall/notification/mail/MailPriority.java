@@ -12,6 +12,7 @@ public enum MailPriority {
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
     UNCONFIRMED(2),
+    /// Announcements, and the invitations to a group.
     ANNOUNCEMENT(3),
     /// The customer has had [#SHARE_PER_HOUR] mails within the last hour.
     BEYOND_SHARE(4);
@@ -30,7 +31,7 @@ public enum MailPriority {
     }
 
     static MailPriority of(MailKind kind) {
-        if (kind == MailKind.ANNOUNCEMENT) {
+        if (kind == MailKind.ANNOUNCEMENT || kind == MailKind.ACCOUNT_INVITATION) {
             return ANNOUNCEMENT;
         }
         return kind == MailKind.RELEASE_REMINDER ? RELEASE_REMINDER : ORDINARY;

@@ -63,6 +63,33 @@ class CustomerPagesIT {
     }
 
     @Test
+    void the_merchant_states_where_consents_were_given_and_invites_a_group(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + "/console/customer-import");
+
+        page.getByLabel("Choose a file")
+                .setInputFiles(
+                        new FilePayload("customers.csv", "text/csv", "Email,Name".getBytes(UTF_8)));
+        page.getByLabel("Where they agreed").fill("Checkout");
+        page.getByLabel("Last day on which").fill("2025-06-30");
+        button(page, "Check the file").click();
+        button(page, "Import 499 customers").click();
+        assertThat(link(page, "Show the customers")).isVisible();
+        page.navigate(address + "/console/customer-groups");
+        button(page, "Invite").click();
+        page.locator("dialog[open] .danger").click();
+
+        assertThat(page.getByText("285 invitations are on their way")).isVisible();
+        assertThat(shop.customers.changes)
+                .endsWith(
+                        "/api/users/imports?titleRow=1&columns=email:1,name:2&consentsGivenWhere=Checkout&consentsGivenUntil=2025-06-30",
+                        "/api/customer-groups/%s/claim-links?includeRefusing=false"
+                                .formatted(FakeCustomers.CLUB));
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
     void staff_of_a_real_shop_set_up_a_second_factor_before_the_console_opens(Page page) {
         shop.role = "ADMIN";
         shop.customers.needsSecondFactor = true;

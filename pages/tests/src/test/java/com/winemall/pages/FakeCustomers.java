@@ -86,6 +86,12 @@ final class FakeCustomers {
                 .GET("/api/customer-groups", _ -> answer(GROUPS))
                 .GET("/api/customer-groups/{id}/members", _ -> answer(MEMBERS))
                 .POST("/api/customer-groups/{id}/members", this::change)
+                .POST(
+                        "/api/customer-groups/{id}/claim-links",
+                        request -> {
+                            changes.add(target(request));
+                            return json(Map.of("invited", 285, "invitedBefore", 0, "refusing", 15));
+                        })
                 .GET("/api/customers/directory", _ -> answer(DIRECTORY))
                 .GET("/api/customers/{id}/spending", _ -> answer(SPENDING))
                 .GET("/api/users/{id}/record", _ -> answer(isBlocked() ? BLOCKED : RECORD))

@@ -2,6 +2,9 @@ package com.winemall.user.consent;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.UserProblem;
+import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.Member;
@@ -47,12 +50,31 @@ public class AdvertisingConsents {
     /// no refusal.
     ///
     /// @param member locked, or new
+    /// @throws ProblemException `UNDER_AGE` if a minor agrees
     public void decide(Member member, boolean agreed, Source source) {
+        if (agreed && member.isKnownMinor()) {
+            throw new ProblemException(
+                    UserProblem.UNDER_AGE, "Pass the age check before you agree to advertising");
+        }
         boolean isFirstRefusal =
                 !agreed && source != Source.SIGN_UP && member.advertising() == null;
         if (member.agreesToAdvertising() == agreed && !isFirstRefusal) {
             return;
         }
+        store(member, agreed, source);
+    }
+
+    /// Ends the consent of a member whom the age check has found to be a minor. The member can
+    /// agree again only after passing the check.
+    public void excludeMinor(CustomerId id) {
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
+        var before = member.advertising();
+        if (before == null || before.source() != Source.AGE_CHECK) {
+            store(member, false, Source.AGE_CHECK);
+        }
+    }
+
+    private void store(Member member, boolean agreed, Source source) {
         member.decide(new AdvertisingChoice(agreed, clock.instant(), source));
         members.saveAndFlush(member);
         record(List.of(member));

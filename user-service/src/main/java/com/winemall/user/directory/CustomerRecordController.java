@@ -14,6 +14,7 @@ import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.AccountBlock;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.LeaveHandler;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
@@ -163,6 +164,7 @@ class CustomerRecordController {
                 member.note(),
                 member.block(),
                 member.importedAt(),
+                member.consentStatement(),
                 consents.history(member.id()));
     }
 
@@ -191,6 +193,7 @@ class CustomerRecordController {
             @Nullable String note,
             @Nullable AccountBlock block,
             @Nullable Instant importedAt,
+            @Nullable ConsentStatement consentStatement,
             List<AdvertisingChoice> advertising) {}
 
     record BlockReason(@NotBlank @Size(min = 1, max = 500) String reason) {}

@@ -56,6 +56,19 @@ public class ClaimAccountHandler {
     ///
     /// @return false if no link was sent, because the limit of links is reached
     public boolean sendLink(Member member, AskedBy askedBy) {
+        return requestMail(member, askedBy, false);
+    }
+
+    /// Sends the link as one of many, in a mail that waits for more urgent ones.
+    ///
+    /// @param member locked and unclaimed
+    /// @return false if no link was sent, because the member has a valid one from staff
+    public boolean inviteWithGroup(Member member) {
+        return !tokens.hasLinkFromStaff(member.id(), Purpose.CLAIM_ACCOUNT)
+                && requestMail(member, AskedBy.STAFF, true);
+    }
+
+    private boolean requestMail(Member member, AskedBy askedBy, boolean toGroup) {
         var request =
                 tokens.create(
                                 member.id(),
@@ -70,6 +83,7 @@ public class ClaimAccountHandler {
                                         member.email(),
                                         member.locale().code(),
                                         events.seal(token),
+                                        toGroup,
                                         clock.instant()));
         request.ifPresent(events::publishRequest);
         return request.isPresent();

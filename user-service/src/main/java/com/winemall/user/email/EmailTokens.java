@@ -92,6 +92,21 @@ public class EmailTokens implements KeepsRows {
                 .single();
     }
 
+    /// Whether staff have sent the member a link that is still valid.
+    boolean hasLinkFromStaff(CustomerId customerId, Purpose purpose) {
+        return jdbc.sql(
+                        """
+                        select exists (select from email_token
+                                       where customer_id = :customer and purpose = :purpose
+                                         and by_staff and expires_at > :now)
+                        """)
+                .param("customer", customerId.value())
+                .param("purpose", purpose.name())
+                .param("now", utc(clock.instant()))
+                .query(Boolean.class)
+                .single();
+    }
+
     /// @throws ProblemException `INVALID_LINK`
     EmailToken find(Secret token, Purpose purpose) {
         return jdbc.sql(

@@ -153,7 +153,7 @@ public class CustomerGroups {
     }
 
     /// Returns the members of a group, ordered by name.
-    List<GroupMember> membersOf(CustomerGroupId group) {
+    public List<GroupMember> membersOf(CustomerGroupId group) {
         return jdbc.sql(
                         """
                         select id, email, name from member
@@ -164,7 +164,7 @@ public class CustomerGroups {
                 .list();
     }
 
-    record GroupMember(UUID id, String email, String name) {}
+    public record GroupMember(UUID id, String email, String name) {}
 
     /// @param consenting how many of the members may be sent advertising
     record CustomerGroup(UUID id, String name, int members, int consenting) {}

@@ -6,6 +6,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.consent.AdvertisingConsents;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -21,13 +22,19 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class IdentificationController {
 
+    private final AdvertisingConsents consents;
     private final Optional<AdultCheck> agency;
     private final People people;
     private final AgeLimit ageLimit;
     private final Clock clock;
 
     IdentificationController(
-            Optional<AdultCheck> agency, People people, AgeLimit ageLimit, Clock clock) {
+            AdvertisingConsents consents,
+            Optional<AdultCheck> agency,
+            People people,
+            AgeLimit ageLimit,
+            Clock clock) {
+        this.consents = consents;
         this.agency = agency;
         this.people = people;
         this.ageLimit = ageLimit;
@@ -53,6 +60,7 @@ class IdentificationController {
         return switch (answer) {
             case AdultCheck.Answer.Identified(var person, var yearOfBirth) -> {
                 if (yearOfBirth > ageLimit.latestYearOfBirth(clock.instant())) {
+                    consents.excludeMinor(caller.id());
                     throw new ProblemException(
                             UserProblem.UNDER_AGE,
                             "You may buy wine from 1 January of the year in which you turn 19");

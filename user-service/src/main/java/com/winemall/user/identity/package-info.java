@@ -1,5 +1,5 @@
 /// Who a member is, as an agency says, and whether that person may buy wine.
-@ApplicationModule(allowedDependencies = {"member", "secret", "token"})
+@ApplicationModule(allowedDependencies = {"consent", "member", "secret", "token"})
 @NullMarked
 package com.winemall.user.identity;
 

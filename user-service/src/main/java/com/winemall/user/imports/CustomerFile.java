@@ -6,21 +6,25 @@ import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.PersonName;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the rows of a list of customers. The titles are those of the exports of Shopify, Cafe24
-/// and Mailchimp, and the usual ones of a merchant's own spreadsheet. Pure: no clock, no I/O.
+/// Reads the rows of a list of customers. The titles are those of the exports of Shopify, Cafe24,
+/// Mailchimp, Klaviyo, WooCommerce and MailPoet, and the usual ones of a merchant's own
+/// spreadsheet. Pure: no clock, no I/O.
 final class CustomerFile {
 
     /// The date of joining is not among the titles of `consentAt`, because joining is no consent.
@@ -53,6 +57,7 @@ final class CustomerFile {
                     ImportField.optional("note", "Notes", "Memo", "메모", "회원메모", "비고"),
                     ImportField.optional(
                             "consent",
+                            "Email Marketing Consent",
                             "Accepts Email Marketing",
                             "Accepts Marketing",
                             "Email marketing status",
@@ -61,13 +66,22 @@ final class CustomerFile {
                             "이메일 수신여부",
                             "이메일 수신 동의",
                             "메일 수신여부",
-                            "광고 수신 동의"),
+                            "광고 수신 동의",
+                            "Subscribed",
+                            "Subscription status",
+                            "Email status",
+                            "Global status",
+                            "List status",
+                            "Status",
+                            "구독 상태"),
                     ImportField.optional(
                             "consentAt",
                             "OPTIN_TIME",
                             "CONFIRM_TIME",
                             "Consent date",
                             "Opt-in date",
+                            "Confirmation time",
+                            "Email Marketing Consent Timestamp",
                             "Email marketing consent updated at",
                             "e메일 최근 수신 동의 일자",
                             "이메일 수신 동의 일시",
@@ -76,51 +90,36 @@ final class CustomerFile {
                             "수신 동의 일자",
                             "수신 동의일"),
                     ImportField.optional(
-                            "unsubscribedAt", "UNSUB_TIME", "CLEAN_TIME", "수신거부 일시", "수신거부일"));
+                            "unsubscribedAt",
+                            "UNSUB_TIME",
+                            "CLEAN_TIME",
+                            "Unsubscribed",
+                            "Unsubscribe date",
+                            "Opt-out date",
+                            "Email Suppressions",
+                            "Suppression reason",
+                            "수신거부 일시",
+                            "수신거부일"));
 
-    private static final Set<String> YES =
-            Set.of(
-                    "yes",
-                    "y",
-                    "true",
-                    "t",
-                    "1",
-                    "o",
-                    "subscribed",
-                    "예",
-                    "동의",
-                    "동의함",
-                    "수신",
-                    "수신함",
-                    "수신동의",
-                    "수신허용");
-    private static final Set<String> NO =
-            Set.of(
-                    "no",
-                    "n",
-                    "false",
-                    "f",
-                    "0",
-                    "unsubscribed",
-                    "아니요",
-                    "아니오",
-                    "미동의",
-                    "동의안함",
-                    "거부",
-                    "수신거부",
-                    "수신안함");
+    /// How programs write that a customer has not unsubscribed: `[]` or `0000-00-00`, for example.
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?i)[-0:. \\[\\]]+|null|n/a");
+
     private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}+");
     private static final Pattern BETWEEN_GROUPS = Pattern.compile("[,;\"\\n]");
 
     private final ZoneId zone;
     private final Instant now;
+    private final @Nullable ConsentStatement statement;
     private final ImportReport report;
 
     /// @param zone of the dates in the file
+    /// @param statement covers the consents for which the file has no date
     /// @param report gets a remark for everything that cannot be read
-    CustomerFile(ZoneId zone, Instant now, ImportReport report) {
+    CustomerFile(
+            ZoneId zone, Instant now, @Nullable ConsentStatement statement, ImportReport report) {
         this.zone = zone;
         this.now = now;
+        this.statement = statement;
         this.report = report;
     }
 
@@ -142,13 +141,19 @@ final class CustomerFile {
     }
 
     private CustomerRow row(MappedFile.Row cells, boolean hasConsentColumn) {
-        var answer = cells.get("consent").toLowerCase(Locale.ROOT).replace(" ", "");
-        boolean refuses = NO.contains(answer) || !cells.get("unsubscribedAt").isEmpty();
+        var answers = answers(cells, hasConsentColumn);
+        if (answers.contains(ConsentAnswer.UNKNOWN)) {
+            remark(Remark.UNKNOWN_ANSWER, cells);
+        }
+        var refusedAt = refusedAt(cells, answers);
+        boolean isUnanswered = hasConsentColumn && cells.get("consent").isEmpty();
+        boolean hasDate = !cells.get("consentAt").isEmpty();
         boolean agrees =
-                !refuses
-                        && (hasConsentColumn
-                                ? YES.contains(answer)
-                                : !cells.get("consentAt").isEmpty());
+                refusedAt == null
+                        && !isUnanswered
+                        && (answers.isEmpty()
+                                ? hasDate
+                                : answers.equals(Set.of(ConsentAnswer.YES)));
         return new CustomerRow(
                 cells.number(),
                 new EmailAddress(cells.get("email")),
@@ -157,11 +162,38 @@ final class CustomerFile {
                 groups(cells),
                 cells.get("note"),
                 agrees ? consentAt(cells) : null,
-                refuses);
+                agrees && !hasDate ? statement : null,
+                refusedAt);
+    }
+
+    /// A file may have several columns about advertising, and all of them count. A merchant who
+    /// chooses none of them sets their answers aside, except that a customer has unsubscribed.
+    private static Set<ConsentAnswer> answers(MappedFile.Row cells, boolean hasConsentColumn) {
+        return cells.all("consent").stream()
+                .map(ConsentAnswer::of)
+                .filter(it -> it != ConsentAnswer.ACTIVE)
+                .filter(it -> hasConsentColumn || it == ConsentAnswer.UNSUBSCRIBED)
+                .collect(Collectors.toSet());
+    }
+
+    /// A refusal without a readable date counts from now, so that it ends every consent.
+    private @Nullable Instant refusedAt(MappedFile.Row cells, Set<ConsentAnswer> answers) {
+        boolean saysNo =
+                answers.contains(ConsentAnswer.NO) || answers.contains(ConsentAnswer.UNSUBSCRIBED);
+        return cells.all("unsubscribedAt").stream()
+                .filter(it ->
+                        !PLACEHOLDER.matcher(it).matches()
+                                && ConsentAnswer.of(it) != ConsentAnswer.NO)
+                .map(it -> ConsentDates.read(it, zone, now).orElse(now))
+                .max(Comparator.naturalOrder())
+                .orElse(saysNo ? now : null);
     }
 
     private @Nullable Instant consentAt(MappedFile.Row cells) {
         var text = cells.get("consentAt");
+        if (text.isEmpty() && statement != null) {
+            return statement.givenUntil().atStartOfDay(zone).toInstant();
+        }
         var at = ConsentDates.read(text, zone, now).orElse(null);
         if (at == null) {
             remark(text.isEmpty() ? Remark.CONSENT_WITHOUT_DATE : Remark.UNREADABLE_DATE, cells);

@@ -7,12 +7,15 @@ import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.Sheets;
+import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
+import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +35,8 @@ class CustomerImportController {
 
     /// More groups than this mean that the wrong column was chosen for them.
     private static final int GROUPS_PER_FILE_MAX = 100;
+
+    private static final int PLACE_LENGTH_MAX = 200;
 
     private final ImportCustomersHandler handler;
     private final ColumnChoices choices;
@@ -60,19 +65,26 @@ class CustomerImportController {
     /// @param group the name of a group that all customers join; it is created if need be
     /// @param locale of customers for whom the file names no language; by default the shop's
     ///   country decides
+    /// @param consentsGivenWhere with `consentsGivenUntil`, the merchant's [ConsentStatement]
     @Operation(summary = "Import a file of customers")
     @PostMapping(consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     ImportReport.ImportedCustomers importCustomers(
+            Caller caller,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String locale,
+            @RequestParam(required = false) @Nullable String consentsGivenWhere,
+            @RequestParam(required = false) @Nullable LocalDate consentsGivenUntil,
             @RequestParam(defaultValue = "false") boolean dryRun,
             ColumnChoice choice,
             @RequestBody byte[] file) {
         var options =
                 new ImportCustomersHandler.Options(groupName(group), language(locale), dryRun);
+        var statement = statement(consentsGivenWhere, consentsGivenUntil, caller);
         var mapped = choices.read(CustomerFile.LAYOUT, Sheets.read(file), choice);
         var report = new ImportReport();
-        var rows = new CustomerFile(settings.get().zone(), clock.instant(), report).read(mapped);
+        var rows =
+                new CustomerFile(settings.get().zone(), clock.instant(), statement, report)
+                        .read(mapped);
         if (rows.stream().flatMap(row -> row.groups().stream()).distinct().count()
                 > GROUPS_PER_FILE_MAX) {
             throw new ProblemException(
@@ -90,6 +102,28 @@ class CustomerImportController {
                     .log("customers imported");
         }
         return report.summary();
+    }
+
+    private @Nullable ConsentStatement statement(
+            @Nullable String where, @Nullable LocalDate until, Caller caller) {
+        if (where == null && until == null) {
+            return null;
+        }
+        if (where == null
+                || where.isBlank()
+                || where.length() > PLACE_LENGTH_MAX
+                || where.chars().anyMatch(Character::isISOControl)) {
+            throw ProblemException.invalid(
+                    "consentsGivenWhere",
+                    "must have 1 to " + PLACE_LENGTH_MAX + " printable characters");
+        }
+        var now = clock.instant();
+        if (until == null
+                || ConsentDates.read(until.toString(), settings.get().zone(), now).isEmpty()) {
+            throw ProblemException.invalid(
+                    "consentsGivenUntil", "must be a day between 1990 and today");
+        }
+        return new ConsentStatement(where.strip(), until, caller.name(), now);
     }
 
     private static @Nullable String groupName(@Nullable String text) {

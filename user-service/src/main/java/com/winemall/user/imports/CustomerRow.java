@@ -1,9 +1,12 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.Language;
+import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.EmailAddress;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param groups their names
 /// @param note empty if the file has none
 /// @param consentAt when the customer agreed to advertising; null if the file does not show that
-/// @param refuses whether the file says that the customer does not want advertising
+/// @param statement null unless the date of the consent comes from the merchant's statement
+/// @param refusedAt when the customer refused advertising; null if the file does not show that
 record CustomerRow(
         int number,
         EmailAddress email,
@@ -23,12 +27,21 @@ record CustomerRow(
         List<String> groups,
         String note,
         @Nullable Instant consentAt,
-        boolean refuses) {
+        @Nullable ConsentStatement statement,
+        @Nullable Instant refusedAt) {
+
+    boolean refuses() {
+        return refusedAt != null;
+    }
 
     /// Merges a later row with the same address. A refusal in either row counts.
     CustomerRow and(CustomerRow later) {
-        boolean eitherRefuses = refuses || later.refuses;
-        var consent = consentAt == null ? later.consentAt : consentAt;
+        var refusal =
+                Stream.of(refusedAt, later.refusedAt)
+                        .filter(Objects::nonNull)
+                        .max(Comparator.naturalOrder())
+                        .orElse(null);
+        var consenting = consentAt == null ? later : this;
         return new CustomerRow(
                 number,
                 email,
@@ -36,7 +49,8 @@ record CustomerRow(
                 language == null ? later.language : language,
                 Stream.concat(groups.stream(), later.groups.stream()).distinct().toList(),
                 note.isEmpty() ? later.note : note,
-                eitherRefuses ? null : consent,
-                eitherRefuses);
+                refusal == null ? consenting.consentAt : null,
+                refusal == null ? consenting.statement : null,
+                refusal);
     }
 }

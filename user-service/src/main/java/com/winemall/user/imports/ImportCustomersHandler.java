@@ -17,10 +17,10 @@ import com.winemall.user.password.Passwords;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -105,33 +105,29 @@ class ImportCustomersHandler {
         private final Options options;
         private final ImportReport report = new ImportReport();
         private final RowRules rules = new RowRules(clock.instant(), report);
-        private final Map<String, Member> existing;
+        private final Map<String, Member> existing = new HashMap<>();
         private final Set<EmailAddress> former;
-        private final Set<String> confirmedMailboxes;
+        private final Map<String, Member> byConfirmedMailbox = new HashMap<>();
         private final Map<String, CustomerGroupId> groupIds = new HashMap<>();
         private final List<Member> added = new ArrayList<>();
-        private final List<Member> changed = new ArrayList<>();
-        private final List<Member> decided = new ArrayList<>();
+        private final Set<Member> changed = new LinkedHashSet<>();
+        private final Set<Member> decided = new LinkedHashSet<>();
 
         Batch(List<CustomerRow> rows, Options options) {
             this.options = options;
             var emails = rows.stream().map(CustomerRow::email).toList();
-            existing =
-                    members
-                            .findLockedByEmailKeyInOrderById(
-                                    emails.stream().map(EmailAddress::key).toList())
-                            .stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            it -> new EmailAddress(it.email()).key(), it -> it));
+            var found =
+                    members.findLockedByEmailKeyInOrConfirmedMailboxInOrderById(
+                            emails.stream().map(EmailAddress::key).toList(),
+                            emails.stream().map(EmailAddress::mailbox).toList());
+            for (var member : found) {
+                var email = new EmailAddress(member.email());
+                existing.put(email.key(), member);
+                if (member.emailConfirmed()) {
+                    byConfirmedMailbox.put(email.mailbox(), member);
+                }
+            }
             former = formerMailboxes.among(emails);
-            confirmedMailboxes =
-                    members
-                            .findByConfirmedMailboxIn(
-                                    emails.stream().map(EmailAddress::mailbox).toList())
-                            .stream()
-                            .map(it -> new EmailAddress(it.email()).mailbox())
-                            .collect(Collectors.toSet());
         }
 
         void apply(CustomerRow row) {
@@ -139,11 +135,13 @@ class ImportCustomersHandler {
             var obstacle = obstacle(row, known);
             if (obstacle != null) {
                 report.remark(obstacle, row);
+                applyOnlyRefusal(
+                        row, known == null ? byConfirmedMailbox.get(row.email().mailbox()) : known);
                 return;
             }
             var member = known == null ? newAccount(row) : known;
             boolean hasChanged = rules.applyProfile(row, member, groupsOf(row));
-            if (rules.applyAdvertising(row, member)) {
+            if (rules.applyRefusal(row, member) || rules.applyConsent(row, member)) {
                 decided.add(member);
                 hasChanged = true;
             }
@@ -158,11 +156,19 @@ class ImportCustomersHandler {
             }
         }
 
+        private void applyOnlyRefusal(CustomerRow row, @Nullable Member member) {
+            if (member != null && rules.applyRefusal(row, member)) {
+                decided.add(member);
+                changed.add(member);
+                report.updated++;
+            }
+        }
+
         private @Nullable Remark obstacle(CustomerRow row, @Nullable Member known) {
             if (known != null) {
                 return known.emailConfirmed() || known.isUnclaimed() ? null : Remark.NOT_CONFIRMED;
             }
-            if (confirmedMailboxes.contains(row.email().mailbox())) {
+            if (byConfirmedMailbox.containsKey(row.email().mailbox())) {
                 return Remark.SAME_MAILBOX;
             }
             return former.contains(row.email()) ? Remark.LEFT : null;
@@ -195,8 +201,8 @@ class ImportCustomersHandler {
         void store() {
             registerMembers.add(added);
             members.saveAllAndFlush(changed);
-            events.publishChanges(changed);
-            consents.record(decided);
+            events.publishChanges(List.copyOf(changed));
+            consents.record(List.copyOf(decided));
         }
     }
 }

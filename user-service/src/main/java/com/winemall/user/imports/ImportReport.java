@@ -55,7 +55,7 @@ final class ImportReport {
     record ImportedCustomers(
             int added, int updated, int unchanged, int consents, List<CustomerRemark> remarks) {}
 
-    /// @param leftOut whether nothing of these rows was imported
+    /// @param leftOut whether nothing of these rows was imported, except for a refusal
     /// @param rows the first hundred of them
     record CustomerRemark(Remark remark, boolean leftOut, int count, List<NamedRow> rows) {}
 

@@ -1,6 +1,7 @@
 package com.winemall.user.imports;
 
-/// Why a row of a file was left out, or was imported only in part.
+/// Why a row of a file was left out, or was imported only in part. A refusal of advertising counts
+/// even if its row is left out.
 enum Remark {
     /// The row has no valid e-mail address.
     NO_ADDRESS(true),
@@ -14,11 +15,17 @@ enum Remark {
     SAME_MAILBOX(true),
     /// The name is too long or not printable.
     UNUSABLE_NAME(false),
-    /// The file says that the customer consents, but not since when.
+    /// The file says that the customer consents, but neither it nor the merchant says when.
     CONSENT_WITHOUT_DATE(false),
     /// The date of the consent is ambiguous, malformed or in the future.
     UNREADABLE_DATE(false),
-    /// The customer has decided about advertising in the shop, or has refused it since that date.
+    /// A column about advertising has a value that is not understood, so the row gives no consent.
+    UNKNOWN_ANSWER(false),
+    /// The row's refusal ends a consent.
+    CONSENT_ENDED(false),
+    /// The customer has agreed in the shop after the date of the row's refusal.
+    AGREED_SINCE(false),
+    /// The shop knows of a refusal, which no file can undo.
     DECIDED_SINCE(false),
     /// The consent is more than two years old. It is imported, and the shop's first reminder is
     /// sent at its next second anniversary.

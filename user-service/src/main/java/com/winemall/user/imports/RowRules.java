@@ -4,16 +4,22 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.Member;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 
 /// What a row of a file changes in an account, whether that is new or not. A file only adds: it
-/// never overwrites what the customer or staff have entered in the shop.
+/// never overwrites what the customer or staff have entered in the shop. The exception is a refusal
+/// of advertising, which always wins.
 record RowRules(Instant now, ImportReport report) {
 
     private static final int RENEWAL_YEARS = 2;
+
+    /// A file's date may lack its time or its zone, so a refusal may be this much later than it
+    /// says.
+    private static final Duration DATE_MARGIN = Duration.ofDays(1);
 
     /// @return whether the member has changed
     boolean applyProfile(CustomerRow row, Member member, List<CustomerGroupId> groups) {
@@ -52,26 +58,44 @@ record RowRules(Instant now, ImportReport report) {
         return true;
     }
 
-    /// A file replaces only a decision that came from a file. A refusal counts from the day of its
-    /// import, so that an older list cannot bring the consent back.
+    /// A refusal ends every consent, except one that the customer has given in the shop afterwards.
     ///
     /// @return whether the member has a new decision
-    boolean applyAdvertising(CustomerRow row, Member member) {
+    boolean applyRefusal(CustomerRow row, Member member) {
+        var refusedAt = row.refusedAt();
         var before = member.advertising();
-        boolean isOwn = before != null && before.source() != Source.IMPORT;
-        if (row.refuses() && !isOwn && (before == null || before.agreed())) {
-            member.decide(new AdvertisingChoice(false, now, Source.IMPORT));
-            return true;
+        if (refusedAt == null || (before != null && !before.agreed())) {
+            return false;
         }
+        if (before != null) {
+            if (before.source() != Source.IMPORT
+                    && before.decidedAt().isAfter(refusedAt.plus(DATE_MARGIN))) {
+                report.remark(Remark.AGREED_SINCE, row);
+                return false;
+            }
+            report.remark(Remark.CONSENT_ENDED, row);
+        }
+        member.decide(new AdvertisingChoice(false, now, Source.IMPORT));
+        return true;
+    }
+
+    /// A file's consent counts only as a member's first decision, so the order of files does not
+    /// matter.
+    ///
+    /// @return whether the member has a new decision
+    boolean applyConsent(CustomerRow row, Member member) {
         var consentAt = row.consentAt();
         if (consentAt == null || member.agreesToAdvertising()) {
             return false;
         }
-        if (before != null && (isOwn || !consentAt.isAfter(before.decidedAt()))) {
+        if (member.advertising() != null) {
             report.remark(Remark.DECIDED_SINCE, row);
             return false;
         }
         member.decide(new AdvertisingChoice(true, consentAt, Source.IMPORT));
+        if (row.statement() != null) {
+            member.keepConsentStatement(row.statement());
+        }
         report.consents++;
         if (consentAt.atOffset(ZoneOffset.UTC).plusYears(RENEWAL_YEARS).toInstant().isBefore(now)) {
             report.remark(Remark.OLD_CONSENT, row);

@@ -16,7 +16,9 @@ public record AdvertisingChoice(boolean agreed, Instant decidedAt, Source source
         /// The customer has told staff, who can only withdraw a consent.
         STAFF,
         /// In the merchant's earlier system.
-        IMPORT
+        IMPORT,
+        /// The age check has found a minor, which counts as a refusal.
+        AGE_CHECK
     }
 
     /// Whether this was entered with the account's login, which proves nothing about the address

@@ -20,6 +20,7 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -94,6 +95,11 @@ public final class Member extends EntityWithAssignedId<UUID> {
 
     @Enumerated(EnumType.STRING)
     private AdvertisingChoice.@Nullable Source advertisingSource;
+
+    private @Nullable String consentGivenWhere;
+    private @Nullable LocalDate consentGivenUntil;
+    private @Nullable String consentStatedBy;
+    private @Nullable Instant consentStatedAt;
 
     /// It is made with the first decision and never changes, so that links in old mails work.
     private @Nullable String unsubscribeToken;
@@ -232,6 +238,29 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return Boolean.TRUE.equals(advertisingAgreed);
     }
 
+    /// Whether the age check has found a minor, and has not been passed since.
+    public boolean isKnownMinor() {
+        return !adult && advertisingSource == AdvertisingChoice.Source.AGE_CHECK;
+    }
+
+    /// Returns null unless a consent was imported on the merchant's word. It outlasts that consent.
+    public @Nullable ConsentStatement consentStatement() {
+        return consentGivenWhere == null
+                ? null
+                : new ConsentStatement(
+                        consentGivenWhere,
+                        Objects.requireNonNull(consentGivenUntil),
+                        Objects.requireNonNull(consentStatedBy),
+                        Objects.requireNonNull(consentStatedAt));
+    }
+
+    public void keepConsentStatement(ConsentStatement statement) {
+        consentGivenWhere = statement.givenWhere();
+        consentGivenUntil = statement.givenUntil();
+        consentStatedBy = statement.by();
+        consentStatedAt = statement.at();
+    }
+
     public Profile profile() {
         var choice = advertising();
         return new Profile(
@@ -250,11 +279,14 @@ public final class Member extends EntityWithAssignedId<UUID> {
                 groups().isEmpty() ? null : groups());
     }
 
-    /// Leaves out a decision that a stranger may have made with this address.
+    /// Leaves out a decision that a stranger may have made with this address. It also leaves out
+    /// that of the age check, because a mail would confirm it as the member's own wish.
     public Membership membership() {
         var choice = advertising();
         var decision =
-                choice == null || (choice.needsConfirmedAddress() && !emailConfirmed)
+                choice == null
+                                || choice.source() == AdvertisingChoice.Source.AGE_CHECK
+                                || (choice.needsConfirmedAddress() && !emailConfirmed)
                         ? null
                         : new AdvertisingDecision(
                                 choice.agreed(),

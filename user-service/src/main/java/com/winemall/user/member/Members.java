@@ -39,7 +39,8 @@ public interface Members extends Repository<Member, UUID> {
 
     /// Locks the rows like [#findLockedById], in the order of their ids.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
-    List<Member> findLockedByEmailKeyInOrderById(Collection<String> keys);
+    List<Member> findLockedByEmailKeyInOrConfirmedMailboxInOrderById(
+            Collection<String> keys, Collection<String> mailboxes);
 
     /// Locks the row like [#findLockedById].
     @Lock(LockModeType.PESSIMISTIC_WRITE)
@@ -48,9 +49,6 @@ public interface Members extends Repository<Member, UUID> {
     List<Member> findByIdIn(Collection<UUID> ids);
 
     List<Member> findByIdInOrEmailKeyIn(Collection<UUID> ids, Collection<String> keys);
-
-    /// @param mailboxes each an [EmailAddress#mailbox()]
-    List<Member> findByConfirmedMailboxIn(Collection<String> mailboxes);
 
     boolean existsByRoleAndId(Role role, UUID id);
 

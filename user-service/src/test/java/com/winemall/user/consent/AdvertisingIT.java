@@ -80,6 +80,28 @@ class AdvertisingIT {
         assertThat(click("unknown")).isEqualTo("400 INVALID_LINK");
     }
 
+    @Test
+    void a_minor_loses_the_consent_and_can_agree_again_only_as_an_adult() {
+        var member = api.aMember(email);
+        confirm(member.id());
+        var wish = "/api/users/me/advertising";
+        var check = "/api/users/me/identification";
+        api.put(wish, Map.of("agreed", true), member.bearer());
+
+        api.post(check, Map.of("token", "tok_minor"), member.bearer());
+        api.put(wish, Map.of("agreed", false), member.bearer());
+        api.importCustomers("", "Email,OPTIN_TIME\n" + email + ",2024-03-01");
+
+        assertThat(api.put(wish, Map.of("agreed", true), member.bearer()).outcome())
+                .isEqualTo("403 UNDER_AGE");
+        assertThat(events.membership(member.id()).advertising()).isNull();
+
+        api.post(check, Map.of("token", "tok_adult"), member.bearer());
+        api.put(wish, Map.of("agreed", true), member.bearer());
+
+        assertThat(decision(member.id()).agreed()).isTrue();
+    }
+
     /// As a mail program sends it (RFC 8058).
     private String click(String token) {
         return api.send(

@@ -57,7 +57,7 @@ class IdentificationIT {
         "tok_unavailable, 503 SERVICE_UNAVAILABLE",
         "tok_unknown,     400 INVALID_REQUEST"
     })
-    void a_failed_identification_changes_nothing(String token, String outcome) {
+    void a_failed_identification_stores_no_identity(String token, String outcome) {
         var member = api.aMember();
 
         assertThat(identify(member, token).outcome()).isEqualTo(outcome);

@@ -8,8 +8,10 @@ import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.Sheets;
 import com.winemall.user.imports.ImportReport.CustomerRemark;
+import com.winemall.user.member.ConsentStatement;
 import java.nio.charset.Charset;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,88 @@ class CustomerFileTest {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Status | unsubscribed",
+                "Status | Opted out",
+                "Newsletter,Status | yes,cleaned",
+                "Newsletter,Accepts Marketing | no,yes",
+                "Status,UNSUB_TIME | subscribed,2025-01-01 10:00:00",
+                "UNSUB_TIME | 1/2/25",
+                "Unsubscribed | TRUE"
+            })
+    void a_refusal_in_any_column_wins_over_the_date_of_a_consent(String titles, String cells) {
+        var file = "Email,OPTIN_TIME,%s\nmina@example.com,2024-03-01,%s".formatted(titles, cells);
+
+        assertThat(decisions(file)).containsExactly("refuses");
+    }
+
+    @Test
+    void mailchimps_lists_in_one_sheet_have_their_refusals_in_two_columns() {
+        var file =
+                """
+                Email Address,First Name,Last Name,MEMBER_RATING,OPTIN_TIME,OPTIN_IP,CONFIRM_TIME,UNSUB_TIME,UNSUB_CAMPAIGN_TITLE,UNSUB_REASON,CLEAN_TIME,LEID,EUID,NOTES,TAGS
+                mina@example.com,Mina,Example,2,2024-03-01 09:00:00,,,,,,,1,a,,
+                jun@example.com,Jun,Example,2,2024-03-01 09:00:00,,,2025-01-01 10:00:00,Winter,NORMAL,,2,b,,
+                sora@example.com,Sora,Example,1,2024-03-01 09:00:00,,,,,,2025-01-01 10:00:00,3,c,,
+                """;
+
+        assertThat(decisions(file)).containsExactly("agrees", "refuses", "refuses");
+    }
+
+    @Test
+    void klaviyo_suppresses_subscribers_and_its_answer_about_sms_does_not_count() {
+        var file =
+                """
+                Email,Klaviyo ID,First Name,Last Name,Email Marketing Consent,Email Marketing Consent Timestamp,Email Suppressions,SMS Marketing Consent
+                mina@example.com,01A,Mina,Example,SUBSCRIBED,2024-03-01 09:00:00,[],UNSUBSCRIBED
+                jun@example.com,01B,Jun,Example,UNSUBSCRIBED,2024-03-01 09:00:00,,SUBSCRIBED
+                sora@example.com,01C,Sora,Example,SUBSCRIBED,2024-03-01 09:00:00,SPAM_COMPLAINT,
+                noa@example.com,01D,Noa,Example,NEVER_SUBSCRIBED,,,
+                """;
+
+        assertThat(decisions(file)).containsExactly("agrees", "refuses", "refuses", "neither");
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void woocommerce_has_no_consents_and_its_newsletter_mailpoet_has_two_statuses() {
+        var customers =
+                """
+                Name,Username,Last Active,Sign Up,Email,Orders,Total Spend,AOV,Country / Region,City,Region,Postal Code
+                Mina Example,mina,2025-01-01T10:00:00,2024-03-01T09:00:00,mina@example.com,2,120,60,FR,Lyon,,69002
+                """;
+        var subscribers =
+                """
+                Email,First name,Last name,Subscription time,Confirmation time,List status,Global status,List
+                mina@example.com,Mina,Example,2024-03-01 08:00:00,2024-03-01 09:00:00,subscribed,subscribed,News
+                jun@example.com,Jun,Example,2024-03-01 08:00:00,2024-03-01 09:00:00,unsubscribed,subscribed,News
+                sora@example.com,Sora,Example,2024-03-01 08:00:00,,subscribed,unconfirmed,News
+                """;
+
+        assertThat(decisions(customers)).containsExactly("neither");
+        assertThat(decisions(subscribers)).containsExactly("agrees", "refuses", "neither");
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void an_answer_that_is_not_understood_gets_a_remark_and_gives_no_consent() {
+        var file = "Email,Newsletter,Status,OPTIN_TIME\nmina@example.com,yes,paused,2024-03-01";
+
+        assertThat(decisions(file)).containsExactly("neither");
+        assertThat(remarks()).containsExactly(Remark.UNKNOWN_ANSWER);
+    }
+
+    @Test
+    void leaving_a_column_out_sets_a_no_aside_but_not_that_a_customer_has_unsubscribed() {
+        var file = "Email,Newsletter\nmina@example.com,no\njun@example.com,unsubscribed";
+
+        assertThat(decisions(file, new ColumnChoice(1, "email:1")))
+                .containsExactly("neither", "refuses");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "2024-03-01 09:00:00, 2024-03-01T00:00:00Z",
         "2024-03-01T09:00:00-05:00, 2024-03-01T14:00:00Z",
@@ -146,7 +230,22 @@ class CustomerFileTest {
                         CustomerFile.LAYOUT,
                         Sheets.read(file.getBytes(encoding)),
                         ColumnChoice.NONE);
-        return new CustomerFile(SEOUL, NOW, report).read(mapped);
+        return new CustomerFile(SEOUL, NOW, null, report).read(mapped);
+    }
+
+    private List<String> decisions(String file) {
+        return decisions(file, ColumnChoice.NONE);
+    }
+
+    /// Reads the file with a statement, which must turn no other answer than "yes" into a consent.
+    private List<String> decisions(String file, ColumnChoice choice) {
+        var statement = new ConsentStatement("Checkout", LocalDate.of(2026, 1, 1), "Lee Jun", NOW);
+        var mapped =
+                ColumnMapping.read(CustomerFile.LAYOUT, Sheets.read(file.getBytes(UTF_8)), choice);
+        var rows = new CustomerFile(SEOUL, NOW, statement, report).read(mapped);
+        return rows.stream()
+                .map(it -> it.consentAt() != null ? "agrees" : it.refuses() ? "refuses" : "neither")
+                .toList();
     }
 
     private List<Remark> remarks() {

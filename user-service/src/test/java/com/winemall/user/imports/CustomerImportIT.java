@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,6 +39,8 @@ class CustomerImportIT {
         this.events = new UserEvents(jdbc);
     }
 
+    private static final String STATED =
+            "&consentsGivenWhere=Checkout&consentsGivenUntil=2025-06-30";
     private static final String CLAIMS = "/api/auth/account-claims";
 
     private final String group = "club-" + UUID.randomUUID();
@@ -240,6 +243,108 @@ class CustomerImportIT {
                 .hasSize(7)
                 .allMatch(
                         it -> api.post(CLAIMS + "/previews", Map.of("token", it)).status() == 200);
+    }
+
+    @Test
+    void a_refusal_in_a_file_ends_a_consent_from_the_shop_unless_that_is_later() {
+        var member = api.aMember(email);
+        api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
+        var agreedAt =
+                api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer())
+                        .text("advertisingConsentAt");
+        var file = "Email,UNSUB_TIME\n" + email + ",";
+
+        assertThat(api.importCustomers("", file + "2024-03-01").body()).contains("AGREED_SINCE");
+        assertThat(consents()).isTrue();
+
+        assertThat(api.importCustomers("", file + Instant.parse(agreedAt).plusMillis(1)).body())
+                .contains("CONSENT_ENDED");
+        assertThat(consents()).isFalse();
+    }
+
+    @Test
+    void a_refusal_counts_although_its_row_is_left_out() {
+        var member = api.aMember(email);
+        api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer());
+        var file = "Email,Status\n" + email + ",unsubscribed";
+
+        assertThat(api.importCustomers("", file).body()).contains("NOT_CONFIRMED", "\"updated\":1");
+        api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
+        assertThat(consents()).isFalse();
+
+        api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer());
+        assertThat(api.importCustomers("", file.replace("@", "+wine@")).body())
+                .contains("SAME_MAILBOX");
+        assertThat(consents()).isFalse();
+    }
+
+    @Test
+    void a_recorded_statement_lets_285_subscribers_from_shopify_be_mailed_and_undoes_no_refusal() {
+        var file =
+                IntStream.range(0, 300)
+                        .mapToObj(i ->
+                                "%s%s,%s\n"
+                                        .formatted(i == 0 ? "" : i, email, i < 285 ? "yes" : "no"))
+                        .collect(Collectors.joining("", "Email,Accepts Email Marketing\n", ""));
+        assertThat(api.importCustomers("", file).text("consents")).isEqualTo("0");
+
+        var stated = api.importCustomers("group=" + group + STATED, file.replace(",no", ",yes"));
+
+        assertThat(stated.body()).contains("\"consents\":285", "DECIDED_SINCE");
+        assertThat(consents()).isTrue();
+        assertThat(api.get("/api/users/" + id() + "/record", admin).body())
+                .contains("\"givenWhere\":\"Checkout\",\"givenUntil\":\"2025-06-30\",\"by\":");
+        assertThat(inviteGroup(""))
+                .isEqualTo("{\"invited\":285,\"invitedBefore\":0,\"refusing\":15}");
+        assertThat(inviteGroup("?includeRefusing=true"))
+                .isEqualTo("{\"invited\":15,\"invitedBefore\":285,\"refusing\":0}");
+    }
+
+    @Test
+    void a_statement_needs_a_place_and_a_day_that_is_not_in_the_future() {
+        var queries =
+                List.of(
+                        "&consentsGivenWhere=Checkout",
+                        "&consentsGivenUntil=2025-06-30",
+                        STATED.replace("2025", "2999"));
+
+        assertThat(queries).map(it -> importMina(it).outcome()).containsOnly("400 INVALID_REQUEST");
+    }
+
+    @Test
+    void a_group_is_invited_once_and_without_its_blocked_or_claimed_accounts() {
+        importMina("");
+        var block = "/api/users/" + id() + "/block";
+        api.put(block, Map.of("reason", "Resells wine"), admin);
+        assertThat(inviteGroup("")).contains("\"invited\":0");
+        api.delete(block, admin);
+
+        inviteGroup("");
+        inviteGroup("");
+
+        assertThat(events.requests(id()))
+                .singleElement()
+                .hasFieldOrPropertyWithValue("toGroup", true);
+        var claim =
+                Map.of(
+                        "token",
+                        events.tokens(id()).getLast(),
+                        "password",
+                        PASSWORD,
+                        "name",
+                        "Mina");
+        assertThat(api.put(CLAIMS, claim).outcome()).isEqualTo("204");
+        assertThat(inviteGroup("")).contains("\"invited\":0");
+    }
+
+    private String inviteGroup(String query) {
+        var groupId = api.profileOf(email).at("/groups/0").asString();
+        return api.post("/api/customer-groups/" + groupId + "/claim-links" + query, Map.of(), admin)
+                .body();
+    }
+
+    private boolean consents() {
+        return Objects.requireNonNull(events.membership(id()).advertising()).agreed();
     }
 
     private Api.Answer importMina(String query) {

@@ -52,6 +52,8 @@ public sealed interface LinkRequest extends Message {
     /// The owner of an imported account is to claim it.
     ///
     /// @param token for the link `/claim?token=`
+    /// @param toGroup whether staff invite a whole group, so that the customer is not waiting for
+    ///   it
     @WireName("AccountClaimRequested")
     record AccountClaimRequested(
             CustomerId customerId,
@@ -59,6 +61,7 @@ public sealed interface LinkRequest extends Message {
             String email,
             String locale,
             String token,
+            boolean toGroup,
             Instant at)
             implements LinkRequest {}
 

@@ -1,0 +1,91 @@
+package com.winemall.user.directory;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.email.ClaimAccountHandler;
+import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Invites the imported customers of a group to claim their accounts.
+@RestController
+class GroupInvitationController {
+
+    private static final int MEMBERS_PER_TRANSACTION = 100;
+
+    private final CustomerGroups groups;
+    private final Members members;
+    private final ClaimAccountHandler claimAccount;
+    private final TransactionOperations transaction;
+
+    GroupInvitationController(
+            CustomerGroups groups,
+            Members members,
+            ClaimAccountHandler claimAccount,
+            TransactionOperations transaction) {
+        this.groups = groups;
+        this.members = members;
+        this.claimAccount = claimAccount;
+        this.transaction = transaction;
+    }
+
+    /// A request that is interrupted can be repeated, because a customer with a valid invitation
+    /// gets no second one.
+    ///
+    /// @param includeRefusing whether customers who have refused advertising are invited, too
+    @Operation(summary = "Send a group the links that claim its imported accounts")
+    @PostMapping("/api/customer-groups/{id}/claim-links")
+    GroupInvitations inviteGroup(
+            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean includeRefusing) {
+        var group = new CustomerGroupId(id);
+        if (!groups.exists(group)) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, "No group has the id " + id);
+        }
+        var ids = groups.membersOf(group).stream().map(CustomerGroups.GroupMember::id);
+        List<Outcome> outcomes = new ArrayList<>();
+        for (var some : ids.gather(Gatherers.windowFixed(MEMBERS_PER_TRANSACTION)).toList()) {
+            transaction.executeWithoutResult(_ -> {
+                for (var member : members.findLockedByIdInOrderById(some)) {
+                    if (member.isUnclaimed() && member.block() == null) {
+                        outcomes.add(invite(member, includeRefusing));
+                    }
+                }
+            });
+        }
+        return new GroupInvitations(
+                Collections.frequency(outcomes, Outcome.INVITED),
+                Collections.frequency(outcomes, Outcome.INVITED_BEFORE),
+                Collections.frequency(outcomes, Outcome.REFUSING));
+    }
+
+    private Outcome invite(Member member, boolean includeRefusing) {
+        if (!includeRefusing && member.advertising() != null && !member.agreesToAdvertising()) {
+            return Outcome.REFUSING;
+        }
+        return claimAccount.inviteWithGroup(member) ? Outcome.INVITED : Outcome.INVITED_BEFORE;
+    }
+
+    private enum Outcome {
+        INVITED,
+        INVITED_BEFORE,
+        REFUSING
+    }
+
+    /// Counts the unclaimed accounts that are not blocked.
+    ///
+    /// @param invitedBefore left out, because their last invitation is still valid
+    /// @param refusing left out, because they have refused advertising
+    record GroupInvitations(int invited, int invitedBefore, int refusing) {}
+}

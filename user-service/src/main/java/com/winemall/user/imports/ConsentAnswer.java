@@ -1,0 +1,39 @@
+package com.winemall.user.imports;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What a cell of a file says about advertising, in the words of shops and newsletter programs.
+enum ConsentAnswer {
+    YES("yes y true t 1 o subscribed subscribe optin optedin 예 동의 동의함 수신 수신함 수신동의 수신허용"),
+    /// Some shops also write this for a customer whom they have never asked.
+    NO("no n false f 0 아니요 아니오 미동의 동의안함"),
+    /// The customer has left the list, or the program has stopped mailing the address.
+    UNSUBSCRIBED(
+            "unsubscribed unsubscribe unsub optout optedout cleaned bounced complained"
+                    + " suppressed 거부 수신거부 수신안함"),
+    /// The customer has neither agreed nor refused.
+    UNDECIDED(
+            "neversubscribed notsubscribed nonsubscribed transactional pending unconfirmed"
+                    + " inactive archived"),
+    /// This may be the status of an account, so it says nothing about advertising.
+    ACTIVE("active enabled"),
+    UNKNOWN("");
+
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s_-]");
+
+    private final String words;
+
+    ConsentAnswer(String words) {
+        this.words = " " + words + " ";
+    }
+
+    static ConsentAnswer of(String cell) {
+        var word = " " + SEPARATORS.matcher(cell).replaceAll("").toLowerCase(Locale.ROOT) + " ";
+        return Stream.of(values())
+                .filter(it -> it.words.contains(word))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+}
