@@ -21,6 +21,8 @@ create table customer (
     unsubscribe_token      text,
     -- When the customer is next reminded of that consent.
     consent_renewal_at     timestamptz,
+    -- It is false for a customer who has never decided.
+    refuses_advertising    boolean not null default false,
     constraint customer_pk primary key (id),
     constraint customer_who_left_is_forgotten check (
         case when has_left

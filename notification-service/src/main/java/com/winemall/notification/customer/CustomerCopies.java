@@ -43,16 +43,16 @@ class CustomerCopies {
                         """
                         insert into customer (id, version, email, name, locale, has_left, groups,
                                               unclaimed, unconfirmed, advertising_consent_at,
-                                              unsubscribe_token, consent_renewal_at)
+                                              unsubscribe_token, consent_renewal_at, refuses_advertising)
                         select id, version, email, name, locale, has_left, groups::uuid[],
-                               unclaimed, unconfirmed, consent_at, token, renewal_at
+                               unclaimed, unconfirmed, consent_at, token, renewal_at, refuses
                         from unnest(:ids::uuid[], :versions::bigint[], :emails::text[],
                                     :names::text[], :locales::text[], :lefts::boolean[],
                                     :groups::text[], :unclaimed::boolean[], :unconfirmed::boolean[],
                                     :consents::timestamptz[], :tokens::text[],
-                                    :renewals::timestamptz[])
+                                    :renewals::timestamptz[], :refusals::boolean[])
                              as changed (id, version, email, name, locale, has_left, groups,
-                                         unclaimed, unconfirmed, consent_at, token, renewal_at)
+                                         unclaimed, unconfirmed, consent_at, token, renewal_at, refuses)
                         order by id
                         on conflict (id) do update
                         set version = excluded.version,
@@ -65,6 +65,7 @@ class CustomerCopies {
                             unconfirmed = excluded.unconfirmed,
                             advertising_consent_at = excluded.advertising_consent_at,
                             unsubscribe_token = excluded.unsubscribe_token,
+                            refuses_advertising = excluded.refuses_advertising,
                             consent_renewal_at = case
                                 when customer.advertising_consent_at = excluded.advertising_consent_at
                                 then customer.consent_renewal_at
@@ -82,6 +83,7 @@ class CustomerCopies {
                 .param("unclaimed", booleans(copies, copy -> copy.membership().unclaimed()))
                 .param("unconfirmed", booleans(copies, copy -> copy.membership().unconfirmed()))
                 .param("consents", ofConsent(copies, AdvertisingDecision::at))
+                .param("refusals", booleans(copies, CustomerCopy::refusesAdvertising))
                 .param("tokens", ofConsent(copies, AdvertisingDecision::unsubscribeToken))
                 .param(
                         "renewals",

@@ -60,4 +60,8 @@ record CustomerCopy(
         var decision = membership.advertising();
         return decision != null && decision.agreed() ? decision : null;
     }
+
+    boolean refusesAdvertising() {
+        return membership.advertising() != null && consent() == null;
+    }
 }

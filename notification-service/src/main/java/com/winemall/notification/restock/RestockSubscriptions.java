@@ -126,8 +126,8 @@ public class RestockSubscriptions {
                 .list();
     }
 
-    /// Subscribes the customers, except those who are already subscribed, have opted out, or have
-    /// left.
+    /// Subscribes the customers, except those who are already subscribed, have opted out, refuse
+    /// advertising, or have left.
     ///
     /// @param mended the losses of products that have come back since; a mail is counted for them
     /// @return new subscriptions for which a mail was counted
@@ -144,7 +144,8 @@ public class RestockSubscriptions {
                                  as loss (product_id, customer_id, ordered_at, mails)
                             where not exists (select 1
                                               from customer c
-                                              where c.id = loss.customer_id and c.has_left)
+                                              where c.id = loss.customer_id
+                                                and (c.has_left or c.refuses_advertising))
                             group by product_id, customer_id
                             order by product_id, customer_id
                             on conflict (product_id, customer_id) do nothing
@@ -163,7 +164,8 @@ public class RestockSubscriptions {
 
     /// Returns the next page of a product's subscribers and counts a mail for each. A subscription
     /// that reaches its last mail is deleted. Customers whose order was placed after the restock
-    /// are left out, because they know that the wine is gone again.
+    /// are left out, because they know that the wine is gone again. So are those who refuse
+    /// advertising, unless they have asked for the notice.
     ///
     /// @param after the last customer of the call before; null for the first call
     /// @return the customers to tell, by id; fewer than `max` if there are no more
@@ -177,6 +179,9 @@ public class RestockSubscriptions {
                             where product_id = :product
                               and state = 'SUBSCRIBED'
                               and coalesce(ordered_at <= :at, true)
+                              and (ordered_at is null
+                                   or not exists (select from customer c
+                                                  where c.id = customer_id and c.refuses_advertising))
                               and (:after::uuid is null or customer_id > :after)
                             order by customer_id
                             limit :max

@@ -35,6 +35,7 @@ import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
+import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -215,6 +216,35 @@ class RestockServiceIT {
     }
 
     // Restocks.
+
+    @Test
+    void a_customer_who_refuses_advertising_gets_only_a_notice_that_they_ask_for() {
+        register(jane, "en");
+        tellOfARestock();
+        var refusal = new AdvertisingDecision(false, Instant.now(), false, "token");
+        USERS.send(
+                new UserEvent.CustomerChanged(
+                        jane,
+                        2,
+                        address(jane),
+                        "Jane",
+                        "en",
+                        Instant.now(),
+                        new Membership(List.of(), false, false, refusal)));
+        awaitMails(jane, "CONSENT_WITHDRAWN", 1);
+        var other = newProduct();
+
+        OUTCOMES.send(lost(jane, other, newOrder(), Instant.now()));
+        PRODUCTS.send(replenished(3, Instant.now()));
+        awaitMails(jane, "OUT_OF_STOCK", 2);
+        awaitVersion(3);
+
+        assertThat(subscriptions(other)).isZero();
+        assertThat(mails(jane, "RESTOCK")).isEqualTo(1);
+        put(wine).expectStatus().is2xxSuccessful();
+        PRODUCTS.send(replenished(5, Instant.now()));
+        awaitMails(jane, "RESTOCK", 2);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
