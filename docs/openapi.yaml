@@ -13390,6 +13390,10 @@ components:
           format: duration
         offered:
           type: boolean
+        removedStores:
+          type: array
+          items:
+            $ref: "#/components/schemas/PickupStore"
         stores:
           type: array
           items:
@@ -13397,6 +13401,7 @@ components:
       required:
       - collectWithin
       - offered
+      - removedStores
       - stores
     PickupStore:
       type: object
@@ -15281,6 +15286,8 @@ components:
           type: string
         name:
           $ref: "#/components/schemas/LocalizedText"
+        removed:
+          type: boolean
       required:
       - address
       - closed
@@ -15288,6 +15295,7 @@ components:
       - id
       - licence
       - name
+      - removed
     StoreForm:
       type: object
       properties:

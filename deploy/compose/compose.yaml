@@ -223,6 +223,8 @@ services:
     <<: *service
     image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
+    # For WINEMALL_SHOP_TEXTS=/texts.
+    volumes: [./texts:/texts:ro]
     environment:
       <<: [*redis, *defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_ORDERS_DATABASE_PASSWORD:?see README.md}

@@ -2269,6 +2269,7 @@ export interface components {
         PickupOffer: {
             collectWithin: string;
             offered: boolean;
+            removedStores: components["schemas"]["PickupStore"][];
             stores: components["schemas"]["PickupStore"][];
         };
         PickupStore: {
@@ -2823,6 +2824,7 @@ export interface components {
             id: string;
             licence: string;
             name: components["schemas"]["LocalizedText"];
+            removed: boolean;
         };
         StoreForm: {
             address: components["schemas"]["ShortText"];

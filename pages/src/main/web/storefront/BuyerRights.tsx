@@ -5,13 +5,15 @@ import { shop } from "../common/shop";
 type Props = {
   /** The version of the terms under which an order was placed. By default, the current terms. */
   version?: string | undefined;
+  /** The days for a return under which an order was placed. By default, the current ones. */
+  days?: number | undefined;
   /** Adds the notice for minors, which Korean law requires before the contract (E-commerce Act,
    * article 13). Every order shows it at its payment, and an order binds only once it is paid. */
   isCheckout?: boolean;
 };
 
 /** The terms and the right to return wine, which customers have to know before they buy. */
-export const BuyerRights = ({ version, isCheckout }: Props) => (
+export const BuyerRights = ({ version, days = shop.withdrawalDays, isCheckout }: Props) => (
   <p class="soft">
     <small>
       {withElement(
@@ -20,7 +22,7 @@ export const BuyerRights = ({ version, isCheckout }: Props) => (
         </a>,
         (link) => messages.checkout.terms.sentence({ link }),
       )}{" "}
-      {messages.checkout.withdrawal({ days: shop.withdrawalDays })}{" "}
+      {messages.checkout.withdrawal({ days })}{" "}
       {isCheckout && messages.checkout.minors({ country: shop.country })}
     </small>
   </p>

@@ -225,11 +225,13 @@ function StoreChoice({ of: order }: { of: Order }) {
     <div class="field">
       <label for="storeId">{text.store}</label>
       <select class="input" id="storeId" name="storeId">
-        {stores.map(({ id, name }) => (
-          <option value={id} selected={id === order.fulfilment?.storeId}>
-            {localized(name)}
-          </option>
-        ))}
+        {stores
+          .filter((it) => !it.removed)
+          .map(({ id, name }) => (
+            <option value={id} selected={id === order.fulfilment?.storeId}>
+              {localized(name)}
+            </option>
+          ))}
       </select>
     </div>
   );

@@ -95,7 +95,11 @@ export function AwaitingPayment({
         )}
         <CancelButton order={order} reload={reload} label={messages.status.cancel} large />
       </div>
-      <BuyerRights version={order.termsVersion} isCheckout />
+      <BuyerRights
+        version={order.termsVersion}
+        days={order.conditions?.withdrawalDays}
+        isCheckout
+      />
     </StatusPanel>
   );
 }

@@ -125,6 +125,8 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
       return text.notShipped;
     case "PICKUP WAITING":
       return isExtension(entry, all) ? text.moreTimeToCollect : text.ready;
+    case "STORE DONE":
+      return text.storeMoved;
     case "PICKUP DONE":
       return text.collected;
     case "ORDER ENDED":

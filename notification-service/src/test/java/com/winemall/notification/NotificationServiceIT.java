@@ -345,6 +345,31 @@ class NotificationServiceIT {
     }
 
     @Test
+    void a_store_that_moves_is_named_in_a_mail_and_in_the_reminder(@Autowired JdbcClient database) {
+        USERS.send(registered("Jane", "en"));
+        var text = LocalizedText.of("Seoul");
+        var collectBy = Instant.now().plus(Duration.ofDays(14));
+        ORDERS.send(
+                new OrderReady(
+                        order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
+        awaitMail();
+
+        ORDERS.send(
+                new OrderEvent.StoreMoved(
+                        order, 7, customer, text, LocalizedText.of("2 Eulji-ro"), text, DUE));
+
+        await().until(() -> SES.mailsTo(address).size() == 2);
+        assertThat(SES.mailsTo(address).getLast().text()).contains("Address: 2 Eulji-ro");
+        assertThat(
+                        database.sql(
+                                        "select facts::text from mail where cause = ? and status = 'PENDING'")
+                                .param(order + "/pickup")
+                                .query(String.class)
+                                .single())
+                .contains("111111", "2 Eulji-ro");
+    }
+
+    @Test
     void an_order_that_is_made_ready_again_gets_its_new_code_and_one_reminder(
             @Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));
@@ -431,7 +456,8 @@ class NotificationServiceIT {
                         null,
                         "fraud?",
                         DUE,
-                        "Please call us."));
+                        "Please call us.",
+                        null));
 
         assertThat(awaitMail().text()).contains("Please call us.").doesNotContain("fraud");
     }
@@ -1296,6 +1322,6 @@ class NotificationServiceIT {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null, 7);
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.order;
 
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.KnownMembers;
+import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import java.lang.annotation.ElementType;
@@ -9,6 +10,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.time.Duration;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -83,6 +85,12 @@ public @interface OrderServiceTest {
         @Primary
         KnownSkus knownSkus() {
             return new KnownSkus();
+        }
+
+        @Bean
+        @Primary
+        UnclaimedStock oneUnitOfEachWine() {
+            return _ -> Map.of(Shop.ALMAVIVA, 1, Shop.BAROLO, 1);
         }
     }
 }

@@ -226,6 +226,18 @@ class CatalogueIT {
     }
 
     @Test
+    void the_lookup_for_replacements_counts_the_bottles_of_a_wine_that_is_off_sale() {
+        var wine = wines.add(Map.of("country", country, "forSale", false));
+
+        http.get()
+                .uri("/lookups/stock/" + wine)
+                .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                .exchange()
+                .expectBody()
+                .json("{\"units\":10}");
+    }
+
+    @Test
     void a_file_that_is_no_photo_changes_nothing() {
         var wine = wines.add(Map.of("country", country));
         wines.photograph(wine, Wines.photo("png", 8)).expectStatus().isNoContent();

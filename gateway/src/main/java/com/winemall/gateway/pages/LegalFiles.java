@@ -6,16 +6,13 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.Languages;
+import com.winemall.settings.LegalDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.FileSystemResource;
@@ -26,9 +23,6 @@ import org.springframework.core.io.Resource;
 /// newest.
 record LegalFiles(NavigableMap<String, LocalizedText> versions) {
 
-    private static final String SETTING = "winemall.shop.texts";
-    private static final String TEMPLATE = "template";
-
     /// @param name `terms` or `privacy`
     /// @param directory null for the template that comes with the gateway
     /// @throws InvalidSetting if there is no version, or a version lacks its English text
@@ -38,7 +32,7 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
                         ? file -> new ClassPathResource("legal/" + file)
                         : file -> new FileSystemResource(directory.resolve(file));
         var versions = new TreeMap<String, LocalizedText>();
-        for (var version : directory == null ? List.of(TEMPLATE) : versions(name, directory)) {
+        for (var version : LegalDirectory.versions(name, directory)) {
             var prefix = name + "-" + version;
             versions.put(version, Languages.text(language -> text(files, prefix, language)));
         }
@@ -50,20 +44,6 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
 
     String current() {
         return versions.lastKey();
-    }
-
-    private static List<String> versions(String name, Path directory) {
-        var pattern =
-                Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.[a-z]{2,3}(?:-[A-Z]{2})?\\.txt");
-        try (var files = Files.list(directory)) {
-            return files.map(file -> pattern.matcher(file.getFileName().toString()))
-                    .filter(Matcher::matches)
-                    .map(file -> file.group(1))
-                    .distinct()
-                    .toList();
-        } catch (IOException e) {
-            throw new InvalidSetting(SETTING, "cannot be read: " + e, "Name a directory");
-        }
     }
 
     private static String text(Function<String, Resource> files, String prefix, Language language) {
@@ -83,6 +63,7 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
     }
 
     private static InvalidSetting missing(String file) {
-        return new InvalidSetting(SETTING, "has no " + file, "Add the text, at least in English");
+        return new InvalidSetting(
+                LegalDirectory.SETTING, "has no " + file, "Add the text, at least in English");
     }
 }

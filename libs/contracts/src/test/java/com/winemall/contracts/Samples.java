@@ -241,7 +241,8 @@ final class Samples {
                                 false,
                                 "2026-01-01",
                                 null,
-                                null)));
+                                null,
+                                7)));
         add(
                 Topics.ORDER_EVENTS,
                 "delivery",
@@ -254,7 +255,8 @@ final class Samples {
                                 true,
                                 null,
                                 "1 Sejong-daero, Seoul 04524",
-                                null)));
+                                null,
+                                7)));
 
         add(Topics.ORDER_EVENTS, new PaymentTimedOut(ORDER, 4, LATER));
         add(
@@ -344,6 +346,30 @@ final class Samples {
                 new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6));
         var returned = new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 600_000, 1);
         add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
+        add(
+                Topics.ORDER_EVENTS,
+                new OrderEvent.StoreMoved(
+                        ORDER,
+                        7,
+                        CUSTOMER,
+                        LocalizedText.of("WineMall Seoul"),
+                        LocalizedText.of("2 Eulji-ro, Seoul"),
+                        LocalizedText.of("daily from 10 to 20"),
+                        AT));
+        add(
+                Topics.ORDER_OUTCOMES,
+                "replacement",
+                new OrderCanceled(
+                        ORDER,
+                        7,
+                        CUSTOMER,
+                        CancelReason.OPERATOR,
+                        List.of(),
+                        null,
+                        null,
+                        AT,
+                        null,
+                        true));
         add(Topics.ORDER_EVENTS, new OrderEvent.ReadinessWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,
@@ -485,7 +511,8 @@ final class Samples {
                         CouponProblem.BELOW_MINIMUM,
                         "was told on the telephone",
                         AT,
-                        "We are sorry."));
+                        "We are sorry.",
+                        null));
         add(
                 Topics.ORDER_OUTCOMES,
                 "bare",
@@ -844,7 +871,8 @@ final class Samples {
                                 false,
                                 "2026-01-01",
                                 null,
-                                ORDER)));
+                                ORDER,
+                                7)));
         add(Topics.ORDER_EVENTS, new PaymentChargedBack(ORDER, 10, 939_000, true, AT));
     }
 

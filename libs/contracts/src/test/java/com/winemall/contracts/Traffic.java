@@ -77,6 +77,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             receives(
                                     "notification-service",
                                     "Sends e-mails about payment, shipment, pick-up and withdrawals.",
+                                    OrderEvent.StoreMoved.class,
                                     OrderEvent.ReadinessWithdrawn.class,
                                     OrderEvent.WithdrawalRequested.class,
                                     OrderEvent.WithdrawalEnded.class,

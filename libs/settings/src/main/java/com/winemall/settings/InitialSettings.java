@@ -68,7 +68,8 @@ public final class InitialSettings {
                 new PickupOffer(
                         fulfilment.pickup(),
                         fulfilment.collectWithin(),
-                        fulfilment.stores().stream().map(Store::store).toList()),
+                        fulfilment.stores().stream().map(Store::store).toList(),
+                        List.of()),
                 new Vat(shop.vatPercent()),
                 new TimesToPay(times.paymentWindow(), times.reservationWindow()),
                 new CustomerLimits(

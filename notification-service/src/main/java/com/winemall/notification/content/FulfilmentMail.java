@@ -52,6 +52,13 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
         }
     }
 
+    record StoreMoved(
+            OrderId orderId,
+            LocalizedText storeName,
+            LocalizedText storeAddress,
+            LocalizedText storeHours)
+            implements FulfilmentMail {}
+
     record ReadinessWithdrawn(OrderId orderId) implements FulfilmentMail {}
 
     record OrderCollected(OrderId orderId, Instant collectedAt) implements FulfilmentMail {}

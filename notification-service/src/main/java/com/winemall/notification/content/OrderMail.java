@@ -94,6 +94,19 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable String message)
             implements OrderMail {}
 
+    /// The customer has neither placed nor paid this order, so the mails about other ended orders
+    /// would mislead.
+    ///
+    /// @param outOfStock whether the last bottles went before the replacement could reserve them
+    /// @param notCollectedBy the pick-up deadline, if the customer missed it
+    /// @param message what staff wrote for the customer
+    record ReplacementCanceled(
+            OrderId orderId,
+            boolean outOfStock,
+            @Nullable Instant notCollectedBy,
+            @Nullable String message)
+            implements OrderMail {}
+
     /// @param paymentDueAt absent if the customer had not been told it
     record OrderTimedOut(OrderId orderId, @Nullable Instant paymentDueAt) implements OrderMail {}
 
@@ -124,6 +137,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         /// @param deliveryAddress absent if there is none, or the mail must not show it
         /// @param termsVersion that the customer was shown
         /// @param replaces the order whose bottles this one replaces at no charge
+        /// @param withdrawalDays for how many days the wine of this order can be returned
         public record Contract(
                 List<Line> lines,
                 Amount discount,
@@ -132,7 +146,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
                 boolean toAddress,
                 @Nullable String termsVersion,
                 @Nullable String deliveryAddress,
-                @Nullable OrderId replaces) {
+                @Nullable OrderId replaces,
+                int withdrawalDays) {
 
             public Contract {
                 lines = List.copyOf(lines);

@@ -26,7 +26,7 @@ public class MailRetention implements KeepsRows {
     static final String IMPERSONAL_FACTS =
             """
             (facts::jsonb - 'deliveryAddress'
-                          - case when kind = 'ORDER_CANCELED' then 'message' else '' end
+                          - case when kind in ('ORDER_CANCELED', 'REPLACEMENT_CANCELED') then 'message' else '' end
                           #- '{contract,deliveryAddress}')::json
             """;
 
@@ -94,7 +94,7 @@ public class MailRetention implements KeepsRows {
                         update mail
                         set facts = %s
                         where customer_id = any(:customers::uuid[])
-                          and (strpos(facts::text, '"deliveryAddress"') > 0 or kind = 'ORDER_CANCELED')
+                          and (strpos(facts::text, '"deliveryAddress"') > 0 or kind in ('ORDER_CANCELED', 'REPLACEMENT_CANCELED'))
                         """
                                 .formatted(IMPERSONAL_FACTS))
                 .param("customers", texts(customers, id -> id))

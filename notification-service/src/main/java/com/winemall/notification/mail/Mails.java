@@ -7,6 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.FreshIds;
@@ -234,6 +235,30 @@ public class Mails {
     public void extendPickups(List<OrderReady> extensions) {
         var deadlines = extensions.stream().map(it -> Map.entry(it.orderId(), it.collectBy()));
         extend("collectBy", List.of(MailKind.PICKUP_REMINDER), deadlines);
+    }
+
+    /// Puts the new address into the reminder to collect an order, if that is older and still
+    /// waits.
+    public void moveReminder(String cause, StoreMoved moved) {
+        var store =
+                Map.of(
+                        "storeName",
+                        moved.storeName(),
+                        "storeAddress",
+                        moved.storeAddress(),
+                        "storeHours",
+                        moved.storeHours());
+        jdbc.sql(
+                        """
+                        update mail
+                        set facts = (facts::jsonb || :store::jsonb)::json, told_version = :version
+                        where cause = :cause and told_version < :version
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                        """)
+                .param("store", json.writeValueAsString(store))
+                .param("cause", cause)
+                .param("version", moved.version())
+                .update();
     }
 
     /// @param fact the name of the deadline in the content of these kinds of mails

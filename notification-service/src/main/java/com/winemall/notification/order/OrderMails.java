@@ -1,6 +1,7 @@
 package com.winemall.notification.order;
 
 import com.winemall.audit.order.RestatedEvent;
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
@@ -90,6 +91,14 @@ final class OrderMails {
             case OrderEvent.ShipmentWithdrawn it ->
                     new ToCustomer(
                             it.customerId(), new FulfilmentMail.ShipmentWithdrawn(it.orderId()));
+            case OrderEvent.StoreMoved it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentMail.StoreMoved(
+                                    it.orderId(),
+                                    it.storeName(),
+                                    it.storeAddress(),
+                                    it.storeHours()));
             case OrderEvent.ReadinessWithdrawn it ->
                     new ToCustomer(
                             it.customerId(), new FulfilmentMail.ReadinessWithdrawn(it.orderId()));
@@ -163,6 +172,7 @@ final class OrderMails {
                         || event instanceof OrderEvent.AddressChanged
                         || event instanceof OrderEvent.ShipmentWithdrawn
                         || event instanceof OrderEvent.OrderReady
+                        || event instanceof OrderEvent.StoreMoved
                         || event instanceof OrderEvent.ReadinessWithdrawn
                         || event instanceof OrderEvent.WithdrawalRequested
                         || event instanceof OrderEvent.WithdrawalEnded
@@ -212,6 +222,7 @@ final class OrderMails {
                     OrderEvent.PaymentPageOpened _,
                     OrderEvent.OrderReduced _,
                     OrderEvent.OrderAddedToBox _,
+                    OrderEvent.StoreMoved _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,
                     OrderEvent.PaymentChargedBack _ ->
@@ -262,7 +273,8 @@ final class OrderMails {
                 purchase.toAddress(),
                 purchase.termsVersion(),
                 withoutLink(purchase.deliveryAddress()),
-                purchase.replaces());
+                purchase.replaces(),
+                purchase.withdrawalDays());
     }
 
     private static List<Line> lines(List<PricedLine> lines) {
@@ -280,6 +292,13 @@ final class OrderMails {
 
     private static MailContent ended(
             OrderOutcome.OrderCanceled canceled, @Nullable Instant missed) {
+        if (Boolean.TRUE.equals(canceled.replacement())) {
+            return new OrderMail.ReplacementCanceled(
+                    canceled.orderId(),
+                    canceled.reason() == CancelReason.STOCK_OUT,
+                    missed,
+                    canceled.message());
+        }
         return switch (canceled.reason()) {
             case STOCK_OUT -> new OrderMail.OutOfStock(canceled.orderId(), canceled.shortages());
             case PAYMENT_TIMEOUT -> new OrderMail.OrderTimedOut(canceled.orderId(), missed);

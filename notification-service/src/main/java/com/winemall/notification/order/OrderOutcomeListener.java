@@ -91,7 +91,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
                                 mail(completed, OrderMails.reminderOf(completed), schedule))
                         .ifPresent(wanted::add);
             } else if (outcome instanceof OrderCanceled canceled
-                    && canceled.reason() == CancelReason.STOCK_OUT) {
+                    && content instanceof OrderMail.OutOfStock) {
                 // An order that was out of stock never had a reminder, so its cause need not be
                 // settled.
                 outOfStock.put(mail.id(), canceled);

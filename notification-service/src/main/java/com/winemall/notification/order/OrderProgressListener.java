@@ -63,6 +63,8 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                         .flatMap(this::mails),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
+        only(OrderEvent.StoreMoved.class, events)
+                .forEach(it -> mails.moveReminder(OrderMails.pickupCauseOf(it), it));
         mails.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
         mails.extendPayments(only(OrderEvent.PaymentExtended.class, events));
         mails.extendPickups(

@@ -67,7 +67,8 @@ class MailRetentionIT {
                         true,
                         "terms-1",
                         "Sejong-daero",
-                        null);
+                        null,
+                        7);
         database.write(
                 Stream.of(new OrderMail.OrderPaid(order, 1, new Amount(1), in(0), contract))
                         .map(content ->

@@ -55,7 +55,7 @@ class OrderMailsTest {
     })
     void the_contract_names_the_address_unless_it_could_become_a_link(
             String address, boolean isNamed) {
-        var purchase = new Purchase(List.of(), 0, null, null, true, null, address, null);
+        var purchase = new Purchase(List.of(), 0, null, null, true, null, address, null, 7);
 
         var mail =
                 OrderMails.mailOf(
@@ -63,6 +63,25 @@ class OrderMailsTest {
 
         assertThat(((OrderMail.OrderPaid) mail.content()).contract().deliveryAddress())
                 .isEqualTo(isNamed ? address : null);
+    }
+
+    @Test
+    void a_replacement_without_stock_is_not_called_an_order_that_could_not_be_filled() {
+        var canceled =
+                new OrderCanceled(
+                        order,
+                        2,
+                        customer,
+                        CancelReason.STOCK_OUT,
+                        List.of(),
+                        null,
+                        null,
+                        NOW,
+                        null,
+                        true);
+
+        assertThat(OrderMails.contentOf(canceled, null))
+                .isEqualTo(new OrderMail.ReplacementCanceled(order, true, null, null));
     }
 
     @Test
@@ -180,7 +199,7 @@ class OrderMailsTest {
         var line = new Line(LocalizedText.of("Margaux"), new Amount(30_000), 3, null);
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        List.of(line), new Amount(0), null, null, false, null, null, null);
+                        List.of(line), new Amount(0), null, null, false, null, null, null, 7);
 
         assertThat(
                         OrderMails.mailOf(
@@ -277,6 +296,6 @@ class OrderMailsTest {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null, 7);
     }
 }

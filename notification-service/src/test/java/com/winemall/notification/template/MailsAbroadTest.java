@@ -101,13 +101,23 @@ class MailsAbroadTest {
     }
 
     @Test
-    void the_contract_has_the_law_the_money_and_the_time_of_the_country()
+    void the_contract_has_the_money_and_the_time_of_the_country()
             throws ReflectiveOperationException {
         var paid = (MailContent) sample(OrderMail.OrderPaid.class);
 
         assertThat(write(MailKind.ORDER_PAID, paid, Language.ENGLISH).text())
-                .contains("within 14 days", "Amount paid: €12.50", "06:05 (Central European")
+                .contains("Amount paid: €12.50", "06:05 (Central European")
                 .contains("Delivery method: delivery to ");
+    }
+
+    @Test
+    void the_contract_has_the_days_for_a_return_of_its_order_and_not_those_of_today()
+            throws ReflectiveOperationException {
+        var paid = (MailContent) sample(OrderMail.OrderPaid.class);
+
+        assertThat(write(MailKind.ORDER_PAID, paid, Language.ENGLISH).text())
+                .contains("within 3 days");
+        assertThat(write(MailKind.ORDER_PAID, paid, Language.KOREAN).text()).contains("날부터 3일 이내");
     }
 
     private Email write(MailKind kind, MailContent content, Language language) {

@@ -468,7 +468,7 @@ class MustacheEmailWriterTest {
                         new Amount(170_000),
                         DUE,
                         new OrderMail.OrderPaid.Contract(
-                                List.of(), new Amount(0), null, null, false, null, null, null));
+                                List.of(), new Amount(0), null, null, false, null, null, null, 7));
         var refunded =
                 new OrderMail.OrderRefunded(
                         ORDER, new Amount(170_000), null, null, List.of(), List.of(), null, null);
@@ -554,7 +554,8 @@ class MustacheEmailWriterTest {
                         false,
                         "2026-12-20",
                         null,
-                        null);
+                        null,
+                        7);
         var paid = new OrderMail.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
@@ -601,7 +602,8 @@ class MustacheEmailWriterTest {
                         true,
                         null,
                         "1 Sejong-daero, Seoul 04524",
-                        null);
+                        null,
+                        7);
         var paid = new OrderMail.OrderPaid(ORDER, 14, total, DUE, contract);
 
         assertThat(write(accepted, JANE).text())
@@ -939,7 +941,15 @@ class MustacheEmailWriterTest {
     void a_replacement_is_not_announced_as_a_payment() {
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        ACCEPTED.lines(), ACCEPTED.subtotal(), null, null, true, null, null, ORDER);
+                        ACCEPTED.lines(),
+                        ACCEPTED.subtotal(),
+                        null,
+                        null,
+                        true,
+                        null,
+                        null,
+                        ORDER,
+                        7);
         var paid = new OrderMail.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
 
         assertThat(write(paid, JANE).subject()).endsWith("We are preparing a replacement for you");

@@ -27,7 +27,7 @@ sealed interface Fact {
             implements Fact {
 
         static final Set<String> MAILS_OF_AN_END =
-                Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED");
+                Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED", "REPLACEMENT_CANCELED");
 
         boolean isEnded() {
             return Set.of("STOCK_OUT", "TIMEOUT", "CANCELLED").contains(status);

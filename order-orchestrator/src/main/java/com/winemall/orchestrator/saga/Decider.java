@@ -25,6 +25,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
@@ -196,6 +197,7 @@ public final class Decider {
                     OrderShipped _,
                     ShipmentWithdrawn _,
                     DeliveryWithdrawn _,
+                    StoreMoved _,
                     ReadinessWithdrawn _,
                     OrderAddedToBox _,
                     WithdrawalRequested _,

@@ -151,7 +151,8 @@ public final class PlaceOrderSaga {
                 cancellation.couponProblem(),
                 cancellation.note(),
                 cancellation.at(),
-                cancellation.message());
+                cancellation.message(),
+                saga.order().replacesBottles() ? true : null);
     }
 
     private static CouponCode couponOf(Saga saga) {

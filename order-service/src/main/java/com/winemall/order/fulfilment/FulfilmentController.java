@@ -83,7 +83,7 @@ class FulfilmentController {
 
     /// Returns an empty list if the shop offers no pick-up.
     ///
-    /// @param all whether to list all stores instead, also those that take no new orders
+    /// @param all whether to list all stores instead, also closed and removed ones
     @Operation(summary = "List the stores in which orders can be collected")
     @GetMapping("/api/stores")
     List<Store> stores(@RequestParam(defaultValue = "false") boolean all) {

@@ -71,8 +71,8 @@ public interface Orders {
     /// Returns the order that was placed last, of any customer.
     Optional<Order> newest();
 
-    /// Returns the stores in which unfinished orders are to be collected.
-    Set<StoreId> storesInUse();
+    /// Returns the unfinished orders that are to be collected in these stores.
+    Set<OrderId> waitingIn(Collection<StoreId> stores);
 
     /// Returns the addresses of a customer's orders, the newest order first.
     List<Delivery> deliveriesOf(CustomerId customer);

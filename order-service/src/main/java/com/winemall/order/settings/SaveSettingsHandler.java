@@ -2,6 +2,10 @@ package com.winemall.order.settings;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.StoreId;
+import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.messaging.Outgoing;
@@ -12,6 +16,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +32,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Saves one section: the new document, its entry in the history and its message share one commit.
+/// Saves one section: the new document, its entry in the history and its messages share one commit.
 @Component
 class SaveSettingsHandler {
 
@@ -35,6 +40,8 @@ class SaveSettingsHandler {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String NOTHING_SAVED = "{\"version\":0}";
 
+    private final Orders orders;
+    private final OrderBatches batches;
     private final Rewinds rewinds;
     private final SettingsCopy copy;
     private final SettingsHistory history;
@@ -45,6 +52,8 @@ class SaveSettingsHandler {
     private volatile @Nullable Instant handledRewind;
 
     SaveSettingsHandler(
+            Orders orders,
+            OrderBatches batches,
             Rewinds rewinds,
             SettingsCopy copy,
             SettingsHistory history,
@@ -52,6 +61,8 @@ class SaveSettingsHandler {
             Outbox outbox,
             TransactionOperations transaction,
             Clock clock) {
+        this.orders = orders;
+        this.batches = batches;
         this.rewinds = rewinds;
         this.copy = copy;
         this.history = history;
@@ -101,11 +112,21 @@ class SaveSettingsHandler {
         history.add(
                 version, name, name.valueIn(before), name.valueIn(after), editor, clock.instant());
         publish(version, document);
+        tellWaitingCustomers(after.pickup().storesMovedSince(before.pickup()));
         log.atInfo()
                 .addKeyValue("callerId", editor.id())
                 .addKeyValue("section", name)
                 .addKeyValue("version", version)
                 .log("shop settings changed");
+    }
+
+    private void tellWaitingCustomers(List<PickupStore> moved) {
+        var waiting = orders.waitingIn(moved.stream().map(it -> new StoreId(it.id())).toList());
+        if (!waiting.isEmpty()) {
+            batches.changeAll(
+                    waiting,
+                    batch -> batch.all().forEach(it -> moved.forEach(it.fulfilment()::storeMoved)));
+        }
     }
 
     /// A version is at least the time in milliseconds. A counter would go back with the database,

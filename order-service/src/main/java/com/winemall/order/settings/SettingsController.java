@@ -118,7 +118,12 @@ class SettingsController {
     @Operation(summary = "Save the stores and their hours")
     @PutMapping("/api/settings/pickup")
     SettingsView savePickup(Caller caller, @Valid @RequestBody Edit<PickupForm> edit) {
-        return save(caller, edit, SectionName.PICKUP, edit.value().section());
+        saving.handle(
+                caller,
+                edit.basedOn(),
+                SectionName.PICKUP,
+                now -> edit.value().after(now.pickup()));
+        return find();
     }
 
     @Operation(summary = "Save the VAT rate")

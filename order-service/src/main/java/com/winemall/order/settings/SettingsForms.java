@@ -191,11 +191,11 @@ final class SettingsForms {
             @NotNull Duration collectWithin,
             @NotNull @Size(max = 30) List<@NotNull @Valid StoreForm> stores) {
 
-        PickupOffer section() {
+        PickupOffer after(PickupOffer before) {
             requireWithin(
                     "value.collectWithin", collectWithin, Duration.ofDays(1), Duration.ofDays(90));
-            return new PickupOffer(
-                    offered, collectWithin, stores.stream().map(StoreForm::store).toList());
+            var next = stores.stream().map(StoreForm::store).toList();
+            return new PickupOffer(offered, collectWithin, next, before.storesMissingFrom(next));
         }
     }
 

@@ -27,12 +27,13 @@ class SettingsHistory {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /// Leaves out the wording of terms and privacy policy, which is long and has a page of its own.
+    /// Leaves out the wording of terms and privacy policy, which is long and has a page of its own,
+    /// and the lists that the shop keeps by itself.
     private static final String SELECT =
             """
             select version, section, changed_by, changed_by_name, changed_at,
-                   jsonb_strip_nulls(value_before - 'text' - 'earlierVersions') as value_before,
-                   jsonb_strip_nulls(value_after - 'text' - 'earlierVersions') as value_after
+                   jsonb_strip_nulls(value_before - 'text' - 'earlierVersions' - 'removedStores') as value_before,
+                   jsonb_strip_nulls(value_after - 'text' - 'earlierVersions' - 'removedStores') as value_after
             from settings_change
             """;
 

@@ -11,7 +11,6 @@ import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -155,7 +154,7 @@ class SettingsRules {
         }
         var removed = new HashSet<>(idsOf(before));
         removed.removeAll(idsOf(pickup));
-        if (!removed.isEmpty() && !Collections.disjoint(removed, orders.storesInUse())) {
+        if (!orders.waitingIn(removed).isEmpty()) {
             throw new ProblemException(
                     SettingsProblem.STORE_IN_USE,
                     "Mark the store as closed, and remove it when its orders have been collected");

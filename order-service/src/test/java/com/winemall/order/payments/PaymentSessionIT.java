@@ -4,23 +4,39 @@ import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.settings.LegalText;
+import com.winemall.settings.LegalTexts;
+import com.winemall.starter.settings.SettingsCopy;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.json.JsonMapper;
 
 @OrderServiceTest
 class PaymentSessionIT {
 
     @AutoClose private final Shop shop;
+    private final SettingsCopy copy;
     private final int port;
 
-    PaymentSessionIT(@LocalServerPort int port) {
+    PaymentSessionIT(SettingsCopy copy, @LocalServerPort int port) {
+        this.copy = copy;
         this.port = port;
         this.shop = new Shop(port);
+    }
+
+    /// Other tests rely on the values of the properties.
+    @AfterEach
+    void forget_the_terms() {
+        publish(new LegalTexts(null, null));
     }
 
     @Test
@@ -68,6 +84,7 @@ class PaymentSessionIT {
 
     @Test
     void an_order_that_began_without_a_checkout_remembers_the_terms_shown_at_its_payment() {
+        publishTerms("2027-01-01", "2026-12-20");
         var order = shop.accepted();
         var path = "/api/orders/" + order + "/payment-sessions";
 
@@ -79,6 +96,7 @@ class PaymentSessionIT {
 
     @Test
     void checkouts_at_the_same_time_change_only_their_customers_own_payable_orders() {
+        publishTerms("v5", "v4", "v3", "v2", "v1", "v0");
         var own = Stream.generate(shop::accepted).limit(4).toList();
         var undecided = shop.placed();
         var foreign = shop.accepted();
@@ -112,5 +130,19 @@ class PaymentSessionIT {
         assertThat(shop.customer.post(late, "payment-sessions").code())
                 .isEqualTo("PAYMENT_WINDOW_CLOSED");
         shop.newCustomer().post(undecided, "payment-sessions").expect(404);
+    }
+
+    private void publishTerms(String version, String... earlier) {
+        publish(
+                new LegalTexts(
+                        new LegalText(version, List.of(earlier), LocalizedText.of("Terms")), null));
+    }
+
+    private void publish(LegalTexts texts) {
+        copy.store(
+                JsonMapper.shared()
+                        .writeValueAsString(
+                                Map.of("version", copy.get().version() + 1, "texts", texts)));
+        copy.refresh();
     }
 }

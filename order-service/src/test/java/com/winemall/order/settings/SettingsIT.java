@@ -9,6 +9,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
@@ -276,6 +277,62 @@ class SettingsIT {
                         save("delivery", "{\"offered\":false,\"cost\":0,\"countries\":[]}")
                                 .invalidField())
                 .isEqualTo("value.offered");
+    }
+
+    @Test
+    void a_store_that_moves_tells_its_customers_and_a_removed_one_can_still_be_read() {
+        var id = UUID.randomUUID();
+        var there = ",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":\"%s\"}".formatted(id);
+        var before = shop.admin.get("/api/settings").at("/settings/pickup/stores").toString();
+        var others = before.substring(1, before.length() - 1);
+        save("pickup", pickup(true, others + "," + store(id, false))).expect(200);
+        var order = shop.pay(shop.accept(shop.order(there).expect(202).orderId()));
+
+        save("pickup", pickup(true, others + "," + store(id, true))).expect(200);
+        save("pickup", pickup(true, others + "," + store(id, false).replace("Daegu", "Ulsan")))
+                .expect(200);
+
+        assertThat(shop.saga.await(order, OrderEvent.StoreMoved.class).storeAddress().en())
+                .isEqualTo("Ulsan");
+
+        shop.customer.post(order, "cancellation").expect(202);
+        shop.customer.awaitStatus(order, "CANCELLED");
+        save("pickup", pickup(true, others)).expect(200);
+        save("pickup", pickup(true, others).replace("P14D", "P15D")).expect(200);
+
+        assertThat(shop.customer.get("/api/stores?all=true").content())
+                .contains(id.toString(), "Ulsan", "\"removed\":true");
+        assertThat(shop.customer.get("/api/stores").content()).doesNotContain(id.toString());
+        shop.order(there).expect(400);
+    }
+
+    @Test
+    void the_contract_has_the_days_for_a_return_from_before_a_change() {
+        var order = shop.accepted();
+        save("region", region("Asia/Seoul", "KRW")).expect(200);
+
+        shop.pay(order);
+
+        assertThat(copy.get().law().withdrawalDays()).isEqualTo(30);
+        assertThat(shop.saga.await(order, OrderEvent.OrderPaid.class).purchase().withdrawalDays())
+                .isEqualTo(7);
+    }
+
+    @Test
+    void an_order_names_only_terms_that_the_shop_has_published() {
+        var version =
+                save("terms", "{\"ko\":\"하나\",\"en\":\"One\"}")
+                        .text("/settings/texts/terms/version");
+        var invented = "\"termsVersion\":\"1999-01-01\"";
+
+        shop.order(",\"termsVersion\":\"%s\"".formatted(version)).expect(202);
+
+        assertThat(shop.order("," + invented).invalidField()).isEqualTo("termsVersion");
+        assertThat(
+                        shop.customer
+                                .post(shop.accepted(), "payment-sessions", "{" + invented + "}")
+                                .invalidField())
+                .isEqualTo("termsVersion");
     }
 
     @Test

@@ -25,6 +25,8 @@ final class FakeStores {
                             "licence",
                             "1",
                             "closed",
+                            false,
+                            "removed",
                             false));
 
     volatile boolean isEmpty;

@@ -44,10 +44,9 @@ public class ProductQueries {
                                        from ad_suspension a
                                        where a.product_id = p.id) as advertised_now,
                    case
-                       when not s.for_sale then 0
                        when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
                        else s.on_hand - s.held + overdue.units
-                   end as available
+                   end as unclaimed
             from product p
             join stock s on s.product_id = p.id
             cross join lateral (
@@ -105,12 +104,20 @@ public class ProductQueries {
     }
 
     Optional<Product> find(ProductId id, Instant now) {
+        return select(id, now).query(products()).optional();
+    }
+
+    /// Returns the units that a new order could have if the product were for sale; 0 if it is
+    /// unknown.
+    int unclaimed(ProductId id, Instant now) {
+        return select(id, now).query((row, _) -> row.getInt("unclaimed")).optional().orElse(0);
+    }
+
+    private JdbcClient.StatementSpec select(ProductId id, Instant now) {
         return jdbc.sql(PRODUCTS + "where p.id = :id")
                 .param("now", utc(now))
                 .param("comparedWith", comparedWith)
-                .param("id", id.value())
-                .query(products())
-                .optional();
+                .param("id", id.value());
     }
 
     private RowMapper<Product> products() {
@@ -127,7 +134,7 @@ public class ProductQueries {
                 wine,
                 ProductRows.translations(row),
                 row.getObject("price_before", Long.class),
-                row.getInt("available"),
+                row.getBoolean("for_sale") ? row.getInt("unclaimed") : 0,
                 row.getBoolean("for_sale"),
                 row.getBoolean("advertised_now"),
                 row.getInt("waiting"),

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The tables of product-service, around the real [StockBatch].
@@ -258,6 +259,11 @@ final class SimulatedStock implements SimulatedService {
                             default -> 0;
                         })
                 .sum();
+    }
+
+    Map<ProductId, Integer> unclaimed() {
+        return stocks.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().available()));
     }
 
     int held() {

@@ -10,6 +10,7 @@ import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.ExtensionRules;
 import com.winemall.order.orders.core.FulfilmentHold;
@@ -22,6 +23,7 @@ import com.winemall.order.orders.core.ReplacementRules;
 import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.orders.core.WithdrawalRules;
+import com.winemall.settings.PickupOffer.PickupStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +68,11 @@ final class StaffActions {
                             StaffActions::withdrawReadiness),
                     new Action("record a delivery", 8, in(SHIPPING), StaffActions::deliver),
                     new Action("make ready", 10, in(PREPARING), StaffActions::makeReady),
+                    new Action(
+                            "move the store",
+                            1,
+                            in(NOTPAYED, PREPARING, READY),
+                            StaffActions::moveStore),
                     new Action("hand over", 4, in(READY), StaffActions::handOver),
                     new Action(
                             "hold for review",
@@ -172,6 +179,25 @@ final class StaffActions {
     private static void withdrawDelivery(Turn turn) {
         if (turn.change(it -> it.box().withdrawDelivery()) instanceof Done) {
             turn.tell("%s has not arrived after all.", turn.notes());
+        }
+    }
+
+    private static void moveStore(Turn turn) {
+        var store = World.STORE;
+        var moved =
+                new PickupStore(
+                        store.id().value(),
+                        store.name(),
+                        LocalizedText.of("Busan"),
+                        store.hours(),
+                        store.licence(),
+                        false);
+        if (turn.change(
+                it -> {
+                    it.fulfilment().storeMoved(moved);
+                    return !it.batch().events().isEmpty();
+                })) {
+            turn.tell("The store of %s moves.", turn.notes());
         }
     }
 
@@ -434,7 +460,8 @@ final class StaffActions {
         var bottles = turn.someOf(turn.notes().kept);
         var by = new Order.Staff(STAFF_ID, STAFF);
         if (!bottles.isEmpty()
-                && turn.change(it -> it.replacements().place(bottles.lines(), by))
+                && turn.change(it ->
+                        it.replacements().place(bottles.lines(), by, turn.shop().stock.unclaimed()))
                         instanceof ReplacementRules.Outcome.Placed(var replacement)) {
             turn.tell(
                     "The office replaces %s of %s at no charge. This is %s.",

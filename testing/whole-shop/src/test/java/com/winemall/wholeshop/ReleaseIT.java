@@ -115,6 +115,51 @@ class ReleaseIT {
         MALL.auditHolds();
     }
 
+    @Test
+    void a_replacement_is_refused_until_the_release_gives_up_one_of_its_five_unsold_bottles() {
+        var wine = new Offers(MALL.client(), MALL.admin()).wine("Broken", 6);
+        var start = Instant.now().plus(Duration.ofDays(1));
+        var plan =
+                Map.of(
+                        "name",
+                        "Broken",
+                        "productId",
+                        wine,
+                        "quantity",
+                        6,
+                        "startsAt",
+                        start.toString(),
+                        "endsAt",
+                        start.plusSeconds(60).toString());
+        var event =
+                "/api/events/" + post("/api/events", plan).expect(201).body().get("id").asString();
+        post(event + "/open", Map.of()).expect(200);
+        var customer = Customers.make(1, MALL.admin()).getFirst();
+        var order = payable(enter(event, customer).expect(201).body());
+        MALL.client()
+                .post(
+                        order + "/payment",
+                        customer.accessToken(),
+                        Map.of("method", "CARD", "token", "tok_ok"))
+                .expect(200, 202);
+        eventually(TIMEOUT).until(() -> get(order).get("status").asString().equals("PREPARING"));
+        post(order + "/shipment", Map.of("carrier", "CJ", "trackingNumber", "1")).expect(200);
+        var bottle = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
+
+        var refusal = post(order + "/replacements", bottle).expect(409).body();
+
+        assertThat(refusal.get("code").asString()).isEqualTo("NO_STOCK_TO_REPLACE");
+        MALL.client().patch(event, MALL.admin(), Map.of("quantity", 5)).expect(200);
+        eventually(TIMEOUT).until(() -> get("/api/products/" + wine).get("available").asInt() == 1);
+        post(order + "/replacements", bottle).expect(202);
+        eventually(TIMEOUT)
+                .until(() ->
+                        get(order + "/replacements")
+                                .findValuesAsString("status")
+                                .equals(List.of("PREPARING")));
+        post(event + "/close", Map.of()).expect(200);
+    }
+
     /// @return the path of the order, once it can be paid
     private static String payable(JsonNode withOrder) {
         var order = "/api/orders/" + withOrder.get("orderId").asString();

@@ -200,7 +200,8 @@ class VipIT {
                         true,
                         null,
                         null,
-                        null);
+                        null,
+                        7);
         var order =
                 new OrderPaid(
                         new OrderId(UUID.randomUUID()),
@@ -433,6 +434,6 @@ class VipIT {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, false, null, null, null);
+        return new Purchase(List.of(line), 0, null, null, false, null, null, null, 7);
     }
 }

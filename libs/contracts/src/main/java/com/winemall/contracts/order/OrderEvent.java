@@ -18,6 +18,7 @@ import com.winemall.contracts.WireName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An event of one order, sent by order-service.
@@ -59,6 +60,12 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {
         public OrderPlaced {
             lines = List.copyOf(lines);
+        }
+
+        /// Returns whether the order sends bottles of another one again. No other order has an
+        /// agreed price of 0.
+        public boolean replacesBottles() {
+            return lines.stream().anyMatch(line -> Objects.equals(line.unitPrice(), 0L));
         }
     }
 
@@ -222,6 +229,18 @@ public sealed interface OrderEvent extends Message {
     @WireName("DeliveryWithdrawn")
     record DeliveryWithdrawn(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
+            implements OrderEvent {}
+
+    /// The store in which the order is to be collected has a new address.
+    @WireName("StoreMoved")
+    record StoreMoved(
+            OrderId orderId,
+            long version,
+            CustomerId customerId,
+            LocalizedText storeName,
+            LocalizedText storeAddress,
+            LocalizedText storeHours,
+            Instant movedAt)
             implements OrderEvent {}
 
     /// The order was marked as ready by mistake, and is being prepared again. Its code is no longer

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param termsVersion of the merchant's terms that the customer was shown
 /// @param deliveryAddress on one line, without name and phone; absent unless it is sent
 /// @param replaces the order whose bottles this one replaces at no charge; else absent
+/// @param withdrawalDays for how many days the wine can be returned, as agreed when it was ordered
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Purchase(
         List<PricedLine> lines,
@@ -24,7 +25,8 @@ public record Purchase(
         boolean toAddress,
         @Nullable String termsVersion,
         @Nullable String deliveryAddress,
-        @Nullable OrderId replaces) {
+        @Nullable OrderId replaces,
+        int withdrawalDays) {
 
     public Purchase {
         lines = List.copyOf(lines);

@@ -96,6 +96,7 @@ public sealed interface OrderOutcome extends Message {
     /// @param couponProblem for COUPON_REJECTED
     /// @param note comment of the customer or operator
     /// @param message what an operator wrote for the customer
+    /// @param replacement true if the order was to send bottles of another one again; else absent
     @WireName("OrderCanceled")
     record OrderCanceled(
             OrderId orderId,
@@ -106,7 +107,8 @@ public sealed interface OrderOutcome extends Message {
             @Nullable CouponProblem couponProblem,
             @Nullable String note,
             Instant at,
-            @Nullable String message)
+            @Nullable String message,
+            @Nullable Boolean replacement)
             implements OrderOutcome {
         public OrderCanceled {
             shortages = List.copyOf(shortages);
@@ -122,7 +124,17 @@ public sealed interface OrderOutcome extends Message {
                 @Nullable CouponProblem couponProblem,
                 @Nullable String note,
                 Instant at) {
-            this(orderId, version, customerId, reason, shortages, couponProblem, note, at, null);
+            this(
+                    orderId,
+                    version,
+                    customerId,
+                    reason,
+                    shortages,
+                    couponProblem,
+                    note,
+                    at,
+                    null,
+                    null);
         }
     }
 }

@@ -27,6 +27,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.Parcel;
@@ -255,6 +256,8 @@ final class Timeline {
                         store,
                         time(it.collectBy()));
             }
+            case StoreMoved it ->
+                    tell("STORE", Outcome.DONE, "pickup.moved", texts.of(it.storeAddress()));
             case ReadinessWithdrawn _ -> {
                 wasReady = false;
                 tell("PICKUP", Outcome.ENDED, "pickup.withdrawn");

@@ -216,10 +216,10 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
                 : file.words().of(order.status());
     }
 
-    /// Returns null for a delivery, and for a store that the merchant has removed.
+    /// Returns null for a delivery.
     private @Nullable String store(Fulfilment wanted) {
         var id = wanted.storeId();
-        return file.shop().pickup().stores().stream()
+        return file.shop().pickup().allStores().stream()
                 .filter(it -> id != null && it.id().equals(id.value()))
                 .map(it -> file.words().of(it.name()))
                 .findAny()

@@ -9,6 +9,8 @@ import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.StoreMoved;
+import com.winemall.settings.PickupOffer.PickupStore;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -188,6 +190,25 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         order.handover().makeReady(new Pickup(store.id(), code, deadlines().startTimeToCollect()));
         return done(OrderEvents.ready(order, store, false));
+    }
+
+    /// Tells the customer the new address, if the order is still to be collected in this store. A
+    /// PENDING order may have no saga yet, and its contract will name the new address.
+    public void storeMoved(PickupStore store) {
+        var status = order.status();
+        boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.hasLeft();
+        if (isWaiting && new StoreId(store.id()).equals(order.handover().storeId())) {
+            order.revision().touch();
+            batch.publish(
+                    new StoreMoved(
+                            order.id(),
+                            order.version(),
+                            order.customerId(),
+                            store.name(),
+                            store.address(),
+                            store.hours(),
+                            batch.now));
+        }
     }
 
     /// Undoes [#ready]. The order gets a new code and a new deadline when it is really ready.

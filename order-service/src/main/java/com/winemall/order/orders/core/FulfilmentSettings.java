@@ -46,7 +46,7 @@ public record FulfilmentSettings(
                 pickup.offered(),
                 delivery.offered(),
                 pickup.collectWithin(),
-                pickup.stores().stream().map(Store::of).toList(),
+                Store.allOf(pickup),
                 delivery.tariff());
     }
 
@@ -91,8 +91,12 @@ public record FulfilmentSettings(
     }
 
     /// @param id null for the first store that is not closed
-    /// @return empty if there is no such store
+    /// @return empty if there is no such store, or it was removed
     public Optional<Store> store(@Nullable StoreId id) {
+        return storeEvenIfRemoved(id).filter(store -> !store.removed());
+    }
+
+    Optional<Store> storeEvenIfRemoved(@Nullable StoreId id) {
         return stores.stream()
                 .filter(store -> id == null ? !store.closed() : store.id().equals(id))
                 .findFirst();

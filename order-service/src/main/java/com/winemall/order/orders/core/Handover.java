@@ -174,4 +174,13 @@ public final class Handover {
     public @Nullable Instant contentsChangedAt() {
         return state.contentsChangedAt;
     }
+
+    /// Returns the store in which the order was made ready, or else the one that its customer has
+    /// chosen.
+    @Nullable StoreId storeId() {
+        if (state.pickup != null) {
+            return state.pickup.storeId();
+        }
+        return state.fulfilment == null ? null : state.fulfilment.storeId();
+    }
 }

@@ -78,6 +78,7 @@ public final class Order {
             Order first,
             OrderId id,
             List<OrderLine> units,
+            @Nullable Fulfilment destination,
             Staff by,
             OrderTimes times,
             Instant now) {
@@ -85,7 +86,7 @@ public final class Order {
                 units.stream()
                         .map(it -> LineItem.agreed(it.productId(), it.quantity(), 0))
                         .toList();
-        var pickup = first.handover().pickup();
+
         var order =
                 placed(
                         id,
@@ -93,7 +94,7 @@ public final class Order {
                         lines,
                         WhenOutOfStock.CANCEL,
                         new Checkout(null, null, null, by),
-                        pickup == null ? first.fulfilment() : Fulfilment.pickup(pickup.storeId()),
+                        destination,
                         times,
                         now);
         order.state.replaces = first.id();

@@ -101,7 +101,7 @@ final class OrderEvents {
         var store =
                 wanted == null || wanted.storeId() == null
                         ? null
-                        : fulfilment.store(wanted.storeId()).orElse(null);
+                        : fulfilment.storeEvenIfRemoved(wanted.storeId()).orElse(null);
         var purchase =
                 new Purchase(
                         priced(order.linesLeft()),
@@ -111,7 +111,8 @@ final class OrderEvents {
                         wanted != null && wanted.type() == Fulfilment.Type.DELIVERY,
                         order.checkout().termsVersion(),
                         deliveryAddress(order),
-                        order.replaces());
+                        order.replaces(),
+                        order.conditions().withdrawalDays());
         return new OrderPaid(
                 order.id(),
                 order.version(),

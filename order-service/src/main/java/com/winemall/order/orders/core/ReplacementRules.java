@@ -2,9 +2,12 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Sends bottles again at no charge, for example because they broke on their way. The replacement
 /// is an order of its own, which gets its stock from the saga, and is packed and sent like any
@@ -13,7 +16,10 @@ import java.util.stream.Stream;
 public record ReplacementRules(Order order, OrderBatch batch) {
 
     /// Places the replacement. It goes to the same address or store as this order.
-    public Outcome place(List<OrderLine> lines, Order.Staff by) {
+    ///
+    /// @param unclaimed the units of each wine that no order, queue or sale claims, as far as they
+    ///   are known
+    public Outcome place(List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
         if (order.replaces() != null) {
             return new Outcome.NotPossible(
                     order,
@@ -37,16 +43,36 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                     order,
                     "The order does not have that many bottles that are neither being given back nor being replaced");
         }
+        for (var line : split.removedUnits()) {
+            var units = unclaimed.get(line.productId());
+            if (units != null && units < line.quantity()) {
+                return new Outcome.OutOfStock(line.productId(), units);
+            }
+        }
         var replacement =
                 Order.replacing(
                         order,
                         new OrderId(batch.ids.get()),
                         split.removedUnits(),
+                        destination(),
                         by,
                         batch.settings.times(),
                         batch.now);
         batch.place(replacement);
         return new Outcome.Placed(replacement);
+    }
+
+    /// If the order's store was removed, the first open one takes its place.
+    private @Nullable Fulfilment destination() {
+        var id = order.handover().storeId();
+        if (id == null) {
+            return order.fulfilment();
+        }
+        var shop = batch.settings.fulfilment();
+        return shop.store(id)
+                .or(() -> shop.store(null))
+                .map(store -> Fulfilment.pickup(store.id()))
+                .orElse(null);
     }
 
     /// Returns whether this order is a replacement that must not leave the shop, because the first
@@ -78,6 +104,8 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     public sealed interface Outcome {
 
         record Placed(Order replacement) implements Outcome {}
+
+        record OutOfStock(ProductId wine, int available) implements Outcome {}
 
         record NotPossible(Order order, String detail) implements Outcome {}
     }

@@ -65,7 +65,8 @@ public record RestatementRules(Order order, OrderBatch batch) {
                         present.toAddress(),
                         present.termsVersion(),
                         present.deliveryAddress(),
-                        present.replaces()));
+                        present.replaces(),
+                        present.withdrawalDays()));
     }
 
     private PricedLine asPaid(LineItem line, Instant paidAt) {

@@ -146,15 +146,19 @@ class JdbcOrders implements Orders {
     }
 
     @Override
-    public Set<StoreId> storesInUse() {
+    public Set<OrderId> waitingIn(Collection<StoreId> stores) {
+        if (stores.isEmpty()) {
+            return Set.of();
+        }
         return jdbc.sql(
                         """
-                        select distinct coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId')::uuid
+                        select id
                         from customer_order
                         where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING', 'READY')
-                          and coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId') is not null
+                          and coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId')::uuid in (:stores)
                         """)
-                .query((row, _) -> new StoreId(row.getObject(1, UUID.class)))
+                .param("stores", stores.stream().map(StoreId::value).toList())
+                .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))
                 .set();
     }
 

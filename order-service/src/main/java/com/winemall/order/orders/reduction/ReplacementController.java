@@ -1,16 +1,20 @@
 package com.winemall.order.orders.reduction;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.ReplacementRules.Outcome;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -22,6 +26,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.springframework.http.ResponseEntity;
@@ -38,19 +43,25 @@ class ReplacementController {
 
     private static final Problem NOT_REPLACEABLE =
             new Problem("NOT_REPLACEABLE", 409, "The bottles cannot be replaced");
+    private static final Problem NO_STOCK_TO_REPLACE =
+            new Problem(
+                    "NO_STOCK_TO_REPLACE", 409, "There are too few bottles for the replacement");
 
+    private final UnclaimedStock stock;
     private final OrderBatches batches;
     private final Orders orders;
     private final Idempotency idempotency;
 
-    ReplacementController(OrderBatches batches, Orders orders, Idempotency idempotency) {
+    ReplacementController(
+            UnclaimedStock stock, OrderBatches batches, Orders orders, Idempotency idempotency) {
+        this.stock = stock;
         this.batches = batches;
         this.orders = orders;
         this.idempotency = idempotency;
     }
 
-    /// The replacement is an order of its own. The saga decides about it in the background, and it
-    /// ends as STOCK_OUT if the wine is not in stock.
+    /// The replacement is an order of its own, and is refused if the stock outside sales is too
+    /// small. The saga then reserves its bottles in the background.
     @Operation(summary = "Send bottles of an order again at no charge")
     @PostMapping
     @TakesIdempotencyKey
@@ -62,25 +73,30 @@ class ReplacementController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @Valid @RequestBody NewReplacement body) {
+        var lines = RequestedLine.toOrderLines(body.lines());
+        var unclaimed = stock.of(lines.stream().map(OrderLine::productId).toList());
         return idempotency.once(
                 caller,
                 request,
                 body,
-                () -> place(id, body, new Order.Staff(caller.id(), caller.name())));
+                () -> place(id, lines, new Order.Staff(caller.id(), caller.name()), unclaimed));
     }
 
-    private ResponseEntity<?> place(UUID id, NewReplacement body, Order.Staff by) {
+    private ResponseEntity<?> place(
+            UUID id, List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
         var outcome =
                 batches.change(
-                        new OrderId(id),
-                        it ->
-                                it.replacements()
-                                        .place(RequestedLine.toOrderLines(body.lines()), by));
+                        new OrderId(id), it -> it.replacements().place(lines, by, unclaimed));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Placed(var replacement) ->
                     ResponseEntity.accepted()
                             .location(URI.create("/api/orders/" + replacement.id()))
                             .body(OrderView.forStaff(replacement));
+            case Outcome.OutOfStock(var wine, int available) ->
+                    throw new ProblemException(
+                            NO_STOCK_TO_REPLACE,
+                            "If a sale has unsold bottles, lower its quantity first. Otherwise refund the bottles",
+                            Map.of("productId", wine, "available", available));
             case Outcome.NotPossible(var order, var detail) ->
                     throw OrderProblem.refused(NOT_REPLACEABLE, detail, order);
         };

@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.TermsVersions;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.messaging.MessageTracing;
@@ -26,6 +27,7 @@ import org.springframework.stereotype.Component;
 @Component
 class NewOrders {
 
+    private final TermsVersions termsVersions;
     private final PlaceOrderHandler placing;
     private final Idempotency idempotency;
     private final RewindGate rewinds;
@@ -36,6 +38,7 @@ class NewOrders {
     private final Clock clock;
 
     NewOrders(
+            TermsVersions termsVersions,
             PlaceOrderHandler placing,
             Idempotency idempotency,
             RewindGate rewinds,
@@ -43,6 +46,7 @@ class NewOrders {
             Supplier<OrderSettings> settings,
             FreshIds ids,
             Clock clock) {
+        this.termsVersions = termsVersions;
         this.placing = placing;
         this.idempotency = idempotency;
         this.rewinds = rewinds;
@@ -54,8 +58,9 @@ class NewOrders {
     }
 
     /// @param placedBy null if the customer orders
-    /// @throws ProblemException if the shop does not offer its fulfilment
+    /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
     Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
+        termsVersions.requireKnown(body.termsVersion());
         var coupon = body.couponCode() == null ? null : new CouponCode(body.couponCode());
         var current = settings.get();
         var wanted = body.fulfilment();

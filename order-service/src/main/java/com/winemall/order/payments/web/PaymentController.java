@@ -21,6 +21,7 @@ import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
 import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.TermsVersions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -49,6 +50,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 @RestController
 class PaymentController {
 
+    private final TermsVersions termsVersions;
     private final Supplier<OrderSettings> settings;
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
@@ -57,12 +59,14 @@ class PaymentController {
     private final PayerListener payers;
 
     PaymentController(
+            TermsVersions termsVersions,
             Supplier<OrderSettings> settings,
             PayOrderHandler paying,
             PaymentProvider provider,
             RewindGate rewinds,
             CheckoutCommits checkouts,
             PayerListener payers) {
+        this.termsVersions = termsVersions;
         this.settings = settings;
         this.paying = paying;
         this.provider = provider;
@@ -84,6 +88,7 @@ class PaymentController {
         requireProvider();
         rewinds.requireSelling();
         var terms = body == null ? null : body.termsVersion();
+        termsVersions.requireKnown(terms);
         var wanted = resolve(body == null ? null : body.fulfilment());
         var checkout =
                 checkouts

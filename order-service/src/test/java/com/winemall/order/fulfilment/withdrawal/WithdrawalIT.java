@@ -123,6 +123,18 @@ class WithdrawalIT {
     }
 
     @Test
+    void staff_are_refused_a_replacement_for_which_there_are_too_few_bottles() {
+        var order = shop.delivered();
+
+        var answer =
+                shop.admin.post(order, "replacements", Shop.linesOf(new OrderLine(ALMAVIVA, 2)));
+
+        answer.assertProblem(409, "NO_STOCK_TO_REPLACE");
+        assertThat(answer.number("available")).isEqualTo(1);
+        assertThat(shop.admin.get("/api/orders/" + order + "/replacements").values("id")).isEmpty();
+    }
+
+    @Test
     void a_replacement_is_an_order_that_costs_nothing() {
         var order = shop.delivered();
         var barolo = Shop.linesOf(new OrderLine(BAROLO, 1));

@@ -16,6 +16,7 @@ import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
@@ -28,10 +29,12 @@ import com.winemall.order.orders.core.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.PaymentProvider.Captured;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -417,6 +420,40 @@ class FulfilmentRulesTest {
         assertThat(it.order.handover().receivedAt()).isNull();
         assertThat(does(it, FulfilmentRules::withdrawDelivery))
                 .isInstanceOf(Outcome.WrongStatus.class);
+    }
+
+    @Test
+    void only_a_customer_who_still_has_to_come_is_told_that_the_store_has_moved() {
+        var text = StoredOrder.SEOUL;
+        var address = LocalizedText.of("2 Eulji-ro");
+        var moved =
+                new PickupStore(StoredOrder.STORE.id().value(), text, address, text, "1", false);
+        Consumer<LockedOrder> move = order -> order.fulfilment().storeMoved(moved);
+        var there = Fulfilment.pickup(StoredOrder.STORE.id());
+        var ready = anOrder().paid().then(order -> order.fulfilment().ready(null, "111111"));
+
+        for (var it : List.of(anOrder(there).accepted(), anOrder(there).paid(), ready)) {
+            long version = it.order.version();
+            assertThat(it.then(move).event(OrderEvent.StoreMoved.class))
+                    .isEqualTo(
+                            new OrderEvent.StoreMoved(
+                                    StoredOrder.ID,
+                                    version + 1,
+                                    StoredOrder.CUSTOMER,
+                                    text,
+                                    address,
+                                    text,
+                                    it.now));
+        }
+        does(ready, rules -> rules.collect("111111", StoredOrder.CUSTOMER, "Park"));
+        for (var it :
+                List.of(
+                        ready,
+                        anOrder(there),
+                        anOrder(there).paid().cancelled(),
+                        anOrder(StoredOrder.TO_ADDRESS).paid())) {
+            it.then(move).assertUnchanged();
+        }
     }
 
     @Test

@@ -376,7 +376,8 @@ class LockedOrderTest {
                         null,
                         "stuck",
                         NOON,
-                        "Sorry.");
+                        "Sorry.",
+                        null);
 
         assertThat(anOrder().after(outcome).order.cancellation())
                 .isEqualTo(new Order.Cancellation(CancelReason.OPERATOR, "stuck", "Sorry."));

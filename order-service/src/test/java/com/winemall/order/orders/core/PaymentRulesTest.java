@@ -63,7 +63,15 @@ class PaymentRulesTest {
 
         var purchase =
                 new Purchase(
-                        completed(2, 0, 0).lines(), 1_000, SEOUL, SEOUL, false, null, null, null);
+                        completed(2, 0, 0).lines(),
+                        1_000,
+                        SEOUL,
+                        SEOUL,
+                        false,
+                        null,
+                        null,
+                        null,
+                        7);
         assertThat(it.answered(new Captured()).batch.events())
                 .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
         assertThat(it.batch.paid()).containsExactly(it.order);

@@ -21,7 +21,9 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.ReplacementRules.Outcome;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,37 @@ class ReplacementRulesTest {
                 .extracting(OrderPlaced::lines, OrderPlaced::delivery)
                 .containsExactly(List.of(new OrderLine(ALMAVIVA, 1, 0L)), null);
         assertThat(it.order.total()).isEqualTo(TOTAL);
+    }
+
+    @Test
+    void a_replacement_is_refused_at_once_while_a_sale_has_all_bottles() {
+        var one = List.of(new OrderLine(ALMAVIVA, 1));
+
+        var refused = it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 0)));
+
+        assertThat(refused).isEqualTo(new Outcome.OutOfStock(ALMAVIVA, 0));
+        it.assertUnchanged();
+        it.change(order -> order.replacements().place(one, LEE, Map.of(ALMAVIVA, 1)));
+        assertThat(it.event(OrderPlaced.class).replacesBottles()).isTrue();
+    }
+
+    @Test
+    void a_replacement_does_not_wait_in_a_store_that_was_removed() {
+        var collected =
+                anOrder()
+                        .paid()
+                        .then(order -> order.fulfilment().ready(null, "111111"))
+                        .then(order -> order.fulfilment().collect("111111", CUSTOMER, "Lee"));
+        var text = StoredOrder.SEOUL;
+        var removed = new Store(StoredOrder.STORE.id(), text, text, text, "1", true, true);
+        var open = new Store(new StoreId(new UUID(1, 2)), text, text, text, "2");
+        collected.fulfilment =
+                new FulfilmentSettings(
+                        true, true, Duration.ofDays(14), List.of(removed, open), 0, null);
+
+        var replacement = ((Outcome.Placed) replace(collected, ALMAVIVA, 1)).replacement();
+
+        assertThat(replacement.fulfilment()).isEqualTo(Fulfilment.pickup(open.id()));
     }
 
     @Test
@@ -110,7 +143,7 @@ class ReplacementRulesTest {
     }
 
     private static Outcome replace(StoredOrder order, ProductId wine, int quantity) {
-        return order.change(
-                locked -> locked.replacements().place(List.of(new OrderLine(wine, quantity)), LEE));
+        return order.change(locked ->
+                locked.replacements().place(List.of(new OrderLine(wine, quantity)), LEE, Map.of()));
     }
 }

@@ -46,7 +46,7 @@ class CustomerLeftIT {
         var unpaid = orderToAddress();
         var contract = orderToAddress();
         wasPaid(contract);
-        assertThat(shop.get(contract).text("termsVersion")).isEqualTo("2026-12-20");
+        assertThat(shop.get(contract).text("termsVersion")).isEqualTo("template");
 
         try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
             members.send(new CustomerLeft(shop.customer.id(), 3, Instant.now()));
@@ -197,7 +197,7 @@ class CustomerLeftIT {
     private OrderId orderToAddress() {
         var checkout =
                 """
-                ,"termsVersion":"2026-12-20",
+                ,"termsVersion":"template",
                 "fulfilment":{"type":"DELIVERY","note":"Ring","address":{
                   "recipient":"Kim","phone":"010","postalCode":"04524",
                   "line1":"1 Sejong-daero","country":"KR"}}

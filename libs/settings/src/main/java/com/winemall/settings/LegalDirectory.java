@@ -1,0 +1,39 @@
+package com.winemall.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The versions of the legal texts that were not published in the console. The gateway serves them,
+/// and order-service accepts orders under them.
+public final class LegalDirectory {
+
+    public static final String SETTING = "winemall.shop.texts";
+    private static final String TEMPLATE = "template";
+
+    private LegalDirectory() {}
+
+    /// @param name `terms` or `privacy`
+    /// @param directory null for the template that comes with the gateway
+    /// @throws InvalidSetting if the directory cannot be read
+    public static List<String> versions(String name, @Nullable Path directory) {
+        if (directory == null) {
+            return List.of(TEMPLATE);
+        }
+        var pattern =
+                Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.[a-z]{2,3}(?:-[A-Z]{2})?\\.txt");
+        try (var files = Files.list(directory)) {
+            return files.map(file -> pattern.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(file -> file.group(1))
+                    .distinct()
+                    .toList();
+        } catch (IOException e) {
+            throw new InvalidSetting(SETTING, "cannot be read: " + e, "Name a directory");
+        }
+    }
+}

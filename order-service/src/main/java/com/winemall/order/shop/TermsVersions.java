@@ -1,0 +1,53 @@
+package com.winemall.order.shop;
+
+import com.winemall.settings.LegalDirectory;
+import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.web.ProblemException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
+
+/// The versions of the terms of sale that the shop shows. An earlier one counts, too, because a
+/// page may have been opened before the next one was published.
+@Component
+public class TermsVersions {
+
+    private final SettingsCopy settings;
+    private final @Nullable Path directory;
+    private volatile List<String> inFiles;
+
+    TermsVersions(SettingsCopy settings, Environment environment) {
+        this.settings = settings;
+        this.directory =
+                Binder.get(environment).bind(LegalDirectory.SETTING, Path.class).orElse(null);
+        this.inFiles = LegalDirectory.versions("terms", directory);
+    }
+
+    /// Call this outside a transaction. A known version costs no query.
+    ///
+    /// @param version null if the request names none
+    /// @throws ProblemException if the shop has no such version
+    public void requireKnown(@Nullable String version) {
+        if (version == null || isKnown(version)) {
+            return;
+        }
+        // A gateway may have learnt of a new version before this instance.
+        settings.refresh();
+        inFiles = LegalDirectory.versions("terms", directory);
+        if (!isKnown(version)) {
+            throw ProblemException.invalid(
+                    "termsVersion", "must be one of the versions in GET /api/shop/terms");
+        }
+    }
+
+    private boolean isKnown(String version) {
+        var published = settings.get().texts().terms();
+        return inFiles.contains(version)
+                || (published != null
+                        && (published.version().equals(version)
+                                || published.earlierVersions().contains(version)));
+    }
+}

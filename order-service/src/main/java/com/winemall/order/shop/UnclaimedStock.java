@@ -1,0 +1,12 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.ProductId;
+import java.util.Collection;
+import java.util.Map;
+
+/// The units of wines that no order, queue or sale claims. Only product-service stores them.
+public interface UnclaimedStock {
+
+    /// Call this outside a transaction. Wines are left out if product-service does not answer.
+    Map<ProductId, Integer> of(Collection<ProductId> wines);
+}

@@ -1,0 +1,26 @@
+package com.winemall.product.catalogue;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.starter.calls.api.StockLookupApi;
+import java.time.Clock;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Tells order-service whether there are bottles for a replacement. The path has no route from
+/// outside.
+@RestController
+class StockLookupController implements StockLookupApi {
+
+    private final ProductQueries queries;
+    private final Clock clock;
+
+    StockLookupController(ProductQueries queries, Clock clock) {
+        this.queries = queries;
+        this.clock = clock;
+    }
+
+    @Override
+    public UnclaimedUnits unclaimed(UUID id) {
+        return new UnclaimedUnits(queries.unclaimed(new ProductId(id), clock.instant()));
+    }
+}
