@@ -37,7 +37,8 @@ create table customer_order (
     discount             bigint      not null default 0,
     delivery_cost        bigint      not null default 0,
     total                bigint      not null default 0,
-    thresholds           jsonb,      -- the minimums of its coupon and of its free delivery
+    basis                jsonb,      -- the facts from which the bill is computed; see Basis
+    kept_for_box         bigint      not null default 0, -- of a cancelled order, for the delivery of its box
     refunded             boolean     not null default false, -- in full, after it had left
     units_kept           integer,    -- out of the stock; null until product-service has taken others back
 
@@ -202,6 +203,8 @@ create table order_reduction (
     order_id         uuid        not null references customer_order (id),
     order_version    bigint      not null, -- of the order after it
     removed          jsonb       not null,
+    bill_before      jsonb       not null,
+    bill_after       jsonb       not null,
     amount           bigint      not null, -- to be refunded
     retained         bigint      not null, -- what the removed lines had cost and is not refunded
     repriced         bigint      not null default 0, -- by how much the rest became dearer
@@ -279,6 +282,7 @@ create table withdrawal (
     settled_at          timestamptz,
     refunded_in_advance boolean     not null default false, -- and the bottles are not back yet
     deduction           bigint      not null default 0,
+    reason              text        not null default 'CHANGED_MIND', -- see ReturnReason
     constraint withdrawal_quantity_is_positive check (quantity > 0),
     constraint withdrawal_status_is_known check (status in ('REQUESTED', 'REFUNDED', 'ENDED')),
     constraint withdrawal_settled_has_its_time

@@ -9,6 +9,7 @@ import static com.winemall.order.orders.core.OrderStatus.SHIPPING;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.ExtensionRules;
@@ -304,7 +305,12 @@ final class CustomerActions {
         var bottles = turn.someOfOneWine(atHome);
         var line = bottles.lines().getFirst();
         var outcome =
-                turn.change(it -> it.withdrawals().request(line.productId(), line.quantity()));
+                turn.change(it ->
+                        it.withdrawals()
+                                .request(
+                                        line.productId(),
+                                        line.quantity(),
+                                        ReturnReason.CHANGED_MIND));
         if (outcome instanceof WithdrawalRules.Outcome.Done) {
             turn.tell("%s announces the return of %s of %s.", notes.customer, bottles, notes);
             notes.announced = notes.announced.plus(bottles);

@@ -257,7 +257,7 @@ final class StaffActions {
         var bottles = Bottles.of(Wine.of(withdrawal.productId()), quantity);
         boolean restock = turn.chance(70);
         long deduction = turn.chance(80) ? 0 : 1_000L * turn.between(1, 40);
-        var receipt = new Withdrawal.Receipt(quantity, deduction, restock, null);
+        var receipt = new Withdrawal.Receipt(quantity, deduction, restock, null, null);
         long costBefore = turn.laws().cost(notes);
         if (turn.change(it -> it.withdrawals().receive(withdrawal.id(), receipt))
                 instanceof WithdrawalRules.Outcome.Done) {
@@ -388,7 +388,8 @@ final class StaffActions {
                         null,
                         restock,
                         new AmountFor.WholeOrder(),
-                        areOthers);
+                        areOthers,
+                        null);
         if (turn.change(it -> it.reductions().refund(wanted))
                 instanceof Reduced(_, var reduction)) {
             turn.tell(
@@ -440,7 +441,8 @@ final class StaffActions {
                                 new AmountFor.Wine(wine.id()),
                                 new AmountFor.Delivery(),
                                 new AmountFor.WholeOrder()));
-        var wanted = new ReduceOrder(List.of(), amount, "A reason", null, false, subject, false);
+        var wanted =
+                new ReduceOrder(List.of(), amount, "A reason", null, false, subject, false, null);
         if (turn.change(it -> it.reductions().refund(wanted)) instanceof Reduced) {
             var cheaper =
                     switch (subject) {

@@ -2,6 +2,7 @@ package com.winemall.order.fulfilment.withdrawal;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.ShopCalendar;
@@ -96,7 +97,11 @@ class WithdrawalController {
                         it ->
                                 it.withdrawals()
                                         .request(
-                                                new ProductId(body.productId()), body.quantity())));
+                                                new ProductId(body.productId()),
+                                                body.quantity(),
+                                                Objects.requireNonNullElse(
+                                                        body.reason(),
+                                                        ReturnReason.CHANGED_MIND))));
     }
 
     /// Lists the withdrawals of all customers for staff, the oldest first.
@@ -169,7 +174,10 @@ class WithdrawalController {
     @Schema(name = "Withdrawals")
     record OfOrder(@Nullable Instant until, List<Withdrawal> withdrawals) {}
 
-    record Bottles(@NotNull UUID productId, @Min(1) @Max(999) int quantity) implements StrictBody {}
+    /// @param reason a change of mind if absent
+    record Bottles(
+            @NotNull UUID productId, @Min(1) @Max(999) int quantity, @Nullable ReturnReason reason)
+            implements StrictBody {}
 
     /// @param message the reason, for the customer
     @Schema(name = "WithdrawalRefusal")
@@ -180,12 +188,14 @@ class WithdrawalController {
     ///   own
     /// @param deduction from the refund, in minor units
     /// @param message for the customer, on the order's page and in the mail about the refund
+    /// @param reason corrects the one that the customer has stated
     @Schema(name = "WithdrawalReceipt")
     record Receipt(
             @NotNull Boolean restock,
             @Nullable @Min(1) @Max(999) Integer quantity,
             @Nullable @Min(0) Long deduction,
-            @Nullable @Size(max = 500) String message)
+            @Nullable @Size(max = 500) String message,
+            @Nullable ReturnReason reason)
             implements StrictBody {
 
         Withdrawal.Receipt toReceipt() {
@@ -193,7 +203,8 @@ class WithdrawalController {
                     quantity,
                     Objects.requireNonNullElse(deduction, 0L),
                     restock,
-                    message == null || message.isBlank() ? null : message.strip());
+                    message == null || message.isBlank() ? null : message.strip(),
+                    reason);
         }
     }
 }

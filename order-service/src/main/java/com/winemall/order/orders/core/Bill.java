@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import java.util.List;
 import java.util.Objects;
@@ -60,6 +61,20 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                         .map(it -> it.productId().equals(line.productId()) ? line : it)
                         .toList(),
                 deliveryCost);
+    }
+
+    /// Returns a bill of the same wines, without units and without delivery.
+    Bill emptied() {
+        return of(lines.stream().map(it -> it.withUnits(0)).toList(), 0);
+    }
+
+    /// Returns the total without the delivery.
+    long wines() {
+        return subtotal - discount;
+    }
+
+    LineItem lineOf(ProductId wine) {
+        return lines.stream().filter(it -> it.productId().equals(wine)).findAny().orElseThrow();
     }
 
     Bill withDeliveryCost(long cost) {

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 public record BoxRules(Order order, OrderBatch batch) {
 
     static final String HAS_ADDED_ORDERS =
-            "Other orders travel with this one at no cost. Cancel those first, or ask the shop";
+            "Other orders travel with this one. Cancel those first, or ask the shop";
 
     /// Adds this unpaid order to a paid one that is not packed yet. It gets that order's address,
-    /// and has no delivery cost.
+    /// and pays only what it adds to the cost of the delivery.
     ///
     /// @param first another order of the same batch
     public Outcome addTo(Order first) {
@@ -47,9 +47,10 @@ public record BoxRules(Order order, OrderBatch batch) {
         }
         order.setDeliveryRate(offer.rateFor(order, destination));
         order.handover().choose(destination, 0);
-        order.setThresholds(order.thresholds().withoutDelivery());
+
         order.handover().setBox(first.id());
         first.handover().setBox(first.id());
+        new BillingRules(order, batch).repriceBox();
         batch.publish(
                 new OrderAddedToBox(
                         order.id(), order.version(), order.customerId(), first.id(), batch.now));

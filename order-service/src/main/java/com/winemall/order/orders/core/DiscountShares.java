@@ -23,13 +23,10 @@ final class DiscountShares {
         return split(lines, amount, LineItem::price, LineItem::plusGoodwill);
     }
 
-    /// Takes a part of the coupon's discount away again, in proportion to the lines' shares of it.
-    static List<LineItem> remove(List<LineItem> lines, long discount) {
-        return split(
-                lines,
-                discount,
-                LineItem::couponShare,
-                (line, part) -> line.plusCouponShare(-part));
+    /// Takes a part of the coupon's discount away again, in proportion to what each line can lose.
+    static List<LineItem> remove(
+            List<LineItem> lines, long discount, ToLongFunction<LineItem> atStake) {
+        return split(lines, discount, atStake, (line, part) -> line.plusCouponShare(-part));
     }
 
     private static List<LineItem> split(

@@ -37,20 +37,21 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         }
         var bill = order.bill();
         var rate = settings().rateFor(order, wanted);
-        long deliveryCost = settings().chargesDelivery(wanted) ? deliveryCostAlone(order, rate) : 0;
+        boolean isSent = settings().chargesDelivery(wanted);
+        long deliveryCost = isSent ? deliveryCostAlone(order, rate) : 0;
         if (bill.subtotal() - bill.discount() + deliveryCost
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
         order.setDeliveryRate(rate);
         order.handover().choose(wanted, deliveryCost);
-        order.setThresholds(order.thresholds().withDelivery(order.bill(), order, settings()));
+        order.setBasis(order.basis().withSent(isSent));
         return new Outcome.Done(order);
     }
 
     /// Returns what an unpaid order pays for delivery at this rate if it shares no box.
     public static long deliveryCostAlone(Order order, DeliveryRate rate) {
-        return rate.costOf(order.bottles(), order.thresholds().countedSubtotal(order.bill()));
+        return BoxMember.of(order).kept().deliveryAt(rate);
     }
 
     /// Changes the address and the note, which is possible until the order is packed. The amount

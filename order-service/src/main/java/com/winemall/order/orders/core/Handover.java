@@ -135,8 +135,7 @@ public final class Handover {
                 && state.packedAt == null;
     }
 
-    /// Returns whether the order was added to the box of another one, and therefore has no delivery
-    /// cost.
+    /// Returns whether the order was added to the box of another one.
     public boolean isAddedToBox() {
         return state.boxId != null && !state.boxId.equals(order.id());
     }

@@ -75,25 +75,14 @@ public record LineItem(
         return discount - goodwill;
     }
 
-    /// Returns some of the units, with their parts of the coupon and of the goodwill.
-    LineItem part(int units) {
-        long ofGoodwill = Math.multiplyExact(goodwill, units) / quantity;
-        long ofCoupon = Math.multiplyExact(couponShare(), units) / quantity;
-        return with(units, ofCoupon + ofGoodwill, 0, ofGoodwill);
+    /// Returns this line with another number of units, at their full price.
+    LineItem withUnits(int units) {
+        return with(units, 0, writtenOff, 0);
     }
 
-    /// Returns a line of the same wine without units.
-    LineItem none() {
-        return with(0, 0, 0, 0);
-    }
-
-    /// Returns what is left of this line without a [#part] of it.
-    LineItem without(LineItem part) {
-        return with(
-                quantity - part.quantity,
-                discount - part.discount,
-                writtenOff,
-                goodwill - part.goodwill);
+    /// Returns this line at the same price, with no part of it owed to a coupon.
+    LineItem withDiscountAsGoodwill() {
+        return with(quantity, discount, writtenOff, discount);
     }
 
     /// @param units negative if units that were written off are for sale again

@@ -8,6 +8,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import java.util.Objects;
 
 /// An order in the transaction that has locked it. The saga's outcomes, deadlines and cancellation
 /// are decided here; the other rules are grouped by their subject.
@@ -93,9 +94,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
     private void completed(OrderCompleted completed) {
         order.outcomeApplied(completed.version());
         var bill = order.bill().priced(completed);
-        order.setThresholds(
-                Thresholds.ofCoupon(completed.couponMinimum())
-                        .withDelivery(bill, order, batch.settings.fulfilment()));
+        order.setBasis(
+                Basis.of(
+                        Objects.requireNonNullElse(completed.couponMinimum(), 0L),
+                        isSentForFree(bill)));
         order.price(bill);
         // If a cancellation was requested, the order keeps the due time at which that request is
         // repeated. If each outcome postponed that time, the request might never be sent again.
@@ -105,6 +107,12 @@ public record LockedOrder(Order order, OrderBatch batch) {
                 payment().startFree();
             }
         }
+    }
+
+    private boolean isSentForFree(Bill bill) {
+        return order.replaces() == null
+                && batch.settings.fulfilment().chargesDelivery(order.fulfilment())
+                && order.conditions().delivery().costOf(bill.bottles(), bill.subtotal()) == 0;
     }
 
     private void stockCommitted(OrderStockCommitted committed) {
@@ -135,6 +143,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             // order's last event no longer has to be repeated.
             order.setDueAt(null);
         } else {
+            new BillingRules(order, batch).orderEnds(canceled.reason());
             order.end(canceled.reason(), null);
             order.keepWordsOf(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
@@ -253,6 +262,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// Ends the order, and starts to return its money at once. The saga then releases the stock and
     /// the coupon, and answers with [OrderCanceled].
     void end(Order.Cancellation why) {
+        new BillingRules(order, batch).orderEnds(why.reason());
         order.end(why.reason(), batch.askAgainAt());
         order.keepWordsOf(why);
         payment().giveBack(null);

@@ -228,8 +228,12 @@ public final class Order {
         revision.edit().bill = next;
     }
 
-    void setThresholds(Thresholds next) {
-        revision.edit().thresholds = next;
+    void setBasis(Basis next) {
+        revision.edit().basis = next;
+    }
+
+    void keepForBox(long amount) {
+        revision.edit().keptForBox = amount;
     }
 
     void countDeadlineFrom(Instant time) {
@@ -451,8 +455,24 @@ public final class Order {
         return state.inDoubt;
     }
 
-    public Thresholds thresholds() {
-        return state.thresholds;
+    public Basis basis() {
+        return state.basis;
+    }
+
+    /// Returns what this cancelled order pays for the delivery of the rest of its box, in minor
+    /// units.
+    public long keptForBox() {
+        return state.keptForBox;
+    }
+
+    /// Returns the units that were paid for, or nothing if none of them were refunded.
+    public List<LineItem> linesBought() {
+        return state.basis.hasRefundedUnits()
+                ? lines().stream()
+                        .map(it -> it.withUnits(state.basis.lineOf(it.productId()).bought()))
+                        .filter(it -> it.quantity() > 0)
+                        .toList()
+                : List.of();
     }
 
     public @Nullable Instant deadlineCountsFrom() {

@@ -64,20 +64,17 @@ public final class OrderBatch {
         this.boxes = sources.boxes;
         locked.forEach(this::add);
         var all = orders.keySet();
-        payments = new Rows<>(() -> sources.payments.of(all), Payment::orderId, Payment::orderId);
+        payments = new Rows<>(all, sources.payments, Payment::orderId, Payment::orderId);
         extensions =
                 new Rows<>(
-                        () -> sources.extensions.of(all),
+                        all,
+                        sources.extensions,
                         PaymentExtension::orderId,
                         PaymentExtension::orderId);
-        reductions =
-                new Rows<>(() -> sources.reductions.of(all), Reduction::orderId, Reduction::id);
-        refunds = new Rows<>(() -> sources.refunds.of(all), Refund::orderId, Refund::id);
-        disputes =
-                new Rows<>(
-                        () -> sources.disputes.of(all), OrderDispute::orderId, OrderDispute::key);
-        withdrawals =
-                new Rows<>(() -> sources.withdrawals.of(all), Withdrawal::orderId, Withdrawal::id);
+        reductions = new Rows<>(all, sources.reductions, Reduction::orderId, Reduction::id);
+        refunds = new Rows<>(all, sources.refunds, Refund::orderId, Refund::id);
+        disputes = new Rows<>(all, sources.disputes, OrderDispute::orderId, OrderDispute::key);
+        withdrawals = new Rows<>(all, sources.withdrawals, Withdrawal::orderId, Withdrawal::id);
         replacements = sources.replacements;
         otherOrders = sources.orders;
         closedDays = sources.closedDays;

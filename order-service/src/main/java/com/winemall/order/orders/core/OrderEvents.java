@@ -143,7 +143,7 @@ final class OrderEvents {
                 order.total(),
                 order.updatedAt(),
                 ifPositive(reduction.repriced()),
-                order.thresholds().couponLapsed());
+                order.basis().couponLapsed());
     }
 
     /// @param reduction that the refund is for; null for the refund of an order that has ended
@@ -166,8 +166,18 @@ final class OrderEvents {
                 inFull,
                 priced(reduction == null ? ofOrder : reduction.removed()),
                 isEnded ? List.of() : priced(order.linesLeft()),
-                reduction == null ? null : ifPositive(reduction.repriced()),
-                reduction == null ? null : ifPositive(reduction.retained()));
+                ifPositive(
+                        reduction == null
+                                ? order.keptForBox() - order.bill().deliveryCost()
+                                : reduction.repriced()),
+                reduction == null ? null : ifPositive(reduction.retained()),
+                ifPositive(
+                        reduction == null
+                                ? Math.min(
+                                        refund.amount(),
+                                        order.bill().deliveryCost() - order.keptForBox())
+                                : reduction.delivery()),
+                order.basis().hasRefundedUnits() ? priced(order.linesBought()) : null);
     }
 
     private static @Nullable Long ifPositive(long amount) {

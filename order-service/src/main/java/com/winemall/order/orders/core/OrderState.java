@@ -77,7 +77,10 @@ public final class OrderState {
     /// See [Order#unitsKept].
     public @Nullable Integer unitsKept;
 
-    public Thresholds thresholds = Thresholds.NONE;
+    public Basis basis = Basis.NONE;
+
+    /// See [Order#keptForBox].
+    public long keptForBox;
 
     /// When units were last taken out of the paid order. This is null again once staff have
     /// compared the box with the order.

@@ -125,7 +125,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
             case RefundDue(var amount) -> {
                 batch.payments.put(payment.leftToRefund(now));
                 // An order ends only once, so its id can serve as the id of its final refund.
-                new RefundRules(order, batch).request(order.id().value(), amount);
+                new RefundRules(order, batch)
+                        .request(order.id().value(), lastRefund(payment, amount));
             }
             case Unknown(var reason) -> {
                 var delay = batch.settings.payments().retryDelay(payment.failures());
@@ -133,6 +134,13 @@ public record PaymentRules(Order order, OrderBatch batch) {
             }
         }
         return true;
+    }
+
+    /// A change of the order's box may have refunded a part since the amount was determined.
+    private long lastRefund(Payment payment, long due) {
+        return order.handover().boxId() == null || payment.capturedAt() == null
+                ? due
+                : payment.rest() - order.keptForBox();
     }
 
     /// Applies the provider's record of the payment, which was looked up after a webhook.
@@ -190,6 +198,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         } else {
             order.reopenForPayment();
             batch.payments.put(payment.failed(reason, batch.now));
+            new BillingRules(order, batch).repriceBox();
         }
     }
 
@@ -207,6 +216,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         order.markPaid(payment.test());
         batch.paid.add(order);
         batch.publish(OrderEvents.paid(order, batch.settings.fulfilment()));
+        new BillingRules(order, batch).repriceBox();
     }
 
     /// @param error in the provider's words

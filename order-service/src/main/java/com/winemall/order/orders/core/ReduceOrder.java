@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param amountFor whose price is lowered by the part of the amount that is not for the lines
 /// @param besideWithdrawals true if the lines are other units than those that the customer is
 ///   giving back
+/// @param returnReason for all lines. If it is null, units that are given back have the reason that
+///   the customer has stated, and the others are the shop's fault
 public record ReduceOrder(
         List<OrderLine> lines,
         @Nullable Long amount,
@@ -22,7 +25,8 @@ public record ReduceOrder(
         @Nullable String message,
         boolean restock,
         AmountFor amountFor,
-        boolean besideWithdrawals) {
+        boolean besideWithdrawals,
+        @Nullable ReturnReason returnReason) {
 
     public ReduceOrder {
         lines = List.copyOf(lines);
@@ -35,7 +39,7 @@ public record ReduceOrder(
             String reason,
             @Nullable String message,
             boolean restock) {
-        this(lines, amount, reason, message, restock, new AmountFor.WholeOrder(), false);
+        this(lines, amount, reason, message, restock, new AmountFor.WholeOrder(), false, null);
     }
 
     public sealed interface AmountFor {

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id also the id of its refund
 /// @param orderVersion the order's version after the reduction
-/// @param removed units with their price and their share of the discount. A line without units
-///   stands for units that were written off before, and are for sale again
+/// @param removed units at their full price. A line without units stands for units that were
+///   written off before, and are for sale again
+/// @param before the order's bill before the reduction
+/// @param after has no units if the order has ended
 /// @param amount to be refunded, in minor units; 0 if the order was not paid yet
 /// @param retained what the removed units and their delivery had cost and is not refunded, in minor
 ///   units
-/// @param repriced by how much the rest became dearer, in minor units; see [Repricing]
+/// @param repriced by how much the rest became dearer, in minor units
 /// @param reason only staff read it
 /// @param message what staff wrote for the customer
 /// @param stockSettledAt when product-service had taken the removed units back
@@ -24,6 +26,8 @@ public record Reduction(
         OrderId orderId,
         long orderVersion,
         List<LineItem> removed,
+        Bill before,
+        Bill after,
         long amount,
         long retained,
         long repriced,
@@ -35,6 +39,11 @@ public record Reduction(
 
     public Reduction {
         removed = List.copyOf(removed);
+    }
+
+    /// Returns the part of the amount that is for the delivery.
+    public long delivery() {
+        return Math.clamp(before.deliveryCost() - after.deliveryCost(), 0, amount);
     }
 
     public boolean isStockSettled() {
@@ -63,6 +72,8 @@ public record Reduction(
                 orderId,
                 orderVersion,
                 removed,
+                before,
+                after,
                 amount,
                 retained,
                 repriced,

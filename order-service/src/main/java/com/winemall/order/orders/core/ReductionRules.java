@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
             "The shop is checking the records of this order. No part of it can be refunded until that is done";
 
     /// Cancels lines of an order that was not sent. What was paid for them is refunded. If the
-    /// customer cancels, the rest has to reach the order's [Thresholds] again.
+    /// customer cancels, the rest has to reach the minimums of its coupon and of free delivery
+    /// again.
     public Outcome cancel(List<OrderLine> lines, Order.Cancellation why) {
         if (wereRemoved(lines) || order.status() == OrderStatus.CANCELLED) {
             return new Outcome.Settled(order);
@@ -27,7 +29,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
         if (order.needsStaffFor(why)) {
             return notPossible(LockedOrder.PACKED);
         }
-        var split = Split.of(order.lines(), lines, true).orElse(null);
+        var split = Split.of(order.lines(), lines).orElse(null);
         if (split == null) {
             return tooManyBottles();
         }
@@ -44,16 +46,16 @@ public record ReductionRules(Order order, OrderBatch batch) {
         }
         boolean isCustomer = why.reason() == CancelReason.CUSTOMER_REQUEST;
         var withdrawn = withdrawals().announcedAmong(split.removedUnits());
-        var amounts = amounts(split, isCustomer ? split.removedUnits() : withdrawn);
-        if (!isPaid && amounts.rest().total() < batch.settings.payments().chargeMin()) {
+        var difference = without(split, withdrawn, isCustomer ? ReturnReason.CHANGED_MIND : null);
+        if (!isPaid && difference.billAfter().total() < batch.settings.payments().chargeMin()) {
             return notPossible("The rest would cost too little to be paid. Cancel the whole order");
         }
-        if (isCustomer && amounts.repricing().shortfall() > 0) {
+        if (isCustomer && difference.quote().shortfall() > 0) {
             return notPossible(
                     "Without its coupon or its free delivery, the rest would cost more than was paid. Keep the order, or cancel all of it");
         }
-        withdrawals().refunded(withdrawn, false);
-        return reduce(split, amounts, why.note(), why.message());
+        withdrawals().refunded(withdrawn, null, false);
+        return reduce(split, true, difference, why.note(), why.message());
     }
 
     /// Returns whether all of these lines were removed before. This recognises a repeated request
@@ -75,7 +77,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
 
     /// Call it only for an order whose payment is captured.
     Outcome refundDespiteHold(ReduceOrder wanted) {
-        var split = Split.of(order.lines(), wanted.lines(), wanted.restock()).orElse(null);
+        var split = Split.of(order.lines(), wanted.lines()).orElse(null);
         if (split == null) {
             return tooManyBottles();
         }
@@ -83,66 +85,76 @@ public record ReductionRules(Order order, OrderBatch batch) {
             return new Outcome.TooMuch(
                     "The order does not have that many bottles besides those that are being given back");
         }
-        var withdrawn =
-                wanted.besideWithdrawals()
-                        ? List.<OrderLine>of()
-                        : withdrawals().announcedAmong(split.removedUnits());
-        var worth = amounts(split, withdrawn);
-        var amounts =
-                wanted.amount() == null
-                        ? worth
-                        : worth.refunding(wanted.amount(), wanted.amountFor()).orElse(null);
-        if (amounts == null) {
-            return new Outcome.TooMuch("The amount is more than the price of what it is for");
-        }
         long rest = Objects.requireNonNull(captured()).rest();
-        if (amounts.refunded() > rest) {
+        if (wanted.amount() != null && wanted.amount() > rest) {
             return new Outcome.TooMuch("At most " + rest + " can be refunded");
         }
-        withdrawals().refunded(withdrawn, order.status().hasLeft() && !wanted.restock());
+        var withdrawn = withdrawn(split, wanted.besideWithdrawals());
+        var difference = asStaffWant(split, withdrawn, wanted).orElse(null);
+        if (difference == null) {
+            return new Outcome.TooMuch("The amount is more than the price of what it is for");
+        }
+        withdrawals()
+                .refunded(
+                        withdrawn,
+                        wanted.returnReason(),
+                        order.status().hasLeft() && !wanted.restock());
         return !split.removed().isEmpty()
                         && split.isEverything()
                         && order.status().isCancellableAtOnce()
                 ? end(split, rest, wanted)
-                : reduce(split, amounts, wanted.reason(), wanted.message());
+                : reduce(split, wanted.restock(), difference, wanted.reason(), wanted.message());
+    }
+
+    /// If staff refund units in full, the shop takes the return upon itself. The rest then keeps
+    /// its terms, and the coupon stays used.
+    private Optional<Difference> asStaffWant(
+            Split split, List<Withdrawal> withdrawn, ReduceOrder wanted) {
+        var worth = without(split, withdrawn, wanted.returnReason());
+        var amount = wanted.amount();
+        if (amount == null) {
+            return Optional.of(worth);
+        }
+        var inFull =
+                Difference.without(worth.before(), order.id(), split.removedUnits(), List.of());
+        boolean isInFull = worth.refund() < inFull.refund() && inFull.refund() <= amount;
+        return (isInFull ? inFull : worth).refunding(amount, wanted.amountFor());
     }
 
     /// Refunds units that the customer has given back.
-    Outcome refundReturned(OrderLine units, Withdrawal.Receipt receipt) {
+    Outcome refundReturned(OrderLine units, ReturnReason reason, Withdrawal.Receipt receipt) {
         var obstacle = whyNotRefundable();
         if (obstacle.isPresent()) {
             return obstacle.get();
         }
-        var split = Split.of(order.lines(), List.of(units), receipt.restock()).orElse(null);
+        var split = Split.of(order.lines(), List.of(units)).orElse(null);
         if (split == null) {
             return tooManyBottles();
         }
-        var worth = amounts(split, split.removedUnits());
-        if (receipt.deduction() > worth.refunded()) {
-            return new Outcome.TooMuch("At most " + worth.refunded() + " can be deducted");
+        var worth = without(split, List.of(), reason);
+        if (receipt.deduction() > worth.refund()) {
+            return new Outcome.TooMuch("At most " + worth.refund() + " can be deducted");
         }
-        var amounts =
+        var difference =
                 worth.refunding(
-                                worth.refunded() - receipt.deduction(),
+                                worth.refund() - receipt.deduction(),
                                 new ReduceOrder.AmountFor.WholeOrder())
                         .orElseThrow();
-        return reduce(split, amounts, "withdrawal", receipt.message());
+        return reduce(split, receipt.restock(), difference, "withdrawal", receipt.message());
     }
 
     /// Puts units on sale again that were refunded, and thus written off, before they came back.
     void restock(OrderLine units) {
-        var line =
-                order.lines().stream()
-                        .filter(it -> it.productId().equals(units.productId()))
-                        .findAny()
-                        .orElseThrow();
+        var line = order.bill().lineOf(units.productId());
         order.setBill(order.bill().with(line.plusWrittenOff(-units.quantity())));
         askForStock(
                 new Reduction(
                         new ReductionId(batch.ids.get()),
                         order.id(),
                         order.version(),
-                        List.of(line.none()),
+                        List.of(line.withUnits(0)),
+                        order.bill(),
+                        order.bill(),
                         0,
                         0,
                         0,
@@ -157,34 +169,29 @@ public record ReductionRules(Order order, OrderBatch batch) {
     /// them back besides those that were announced before. It changes nothing.
     ///
     /// @return empty if the order does not have these units
-    public Optional<Quote> quoteForCustomer(List<OrderLine> lines) {
-        return Split.of(order.lines(), withdrawals().announced(), true)
-                .map(announced -> amounts(announced, announced.removedUnits()))
-                .flatMap(before ->
-                        Split.of(before.rest().lines(), lines, true)
-                                .map(split ->
-                                        ReductionAmounts.of(
-                                                before.rest(),
-                                                before.thresholds(),
-                                                split,
-                                                split.removedUnits(),
-                                                captured() != null)))
-                .map(ReductionAmounts::quote);
+    public Optional<Quote> quoteForCustomer(List<OrderLine> lines, ReturnReason reason) {
+        var announced = withdrawals().announced();
+        // Bottles that are still in the shop can only be cancelled, which is the customer's choice.
+        var byCustomer =
+                reason.isShopsFault() && order.status().hasLeft() ? List.<OrderLine>of() : lines;
+        return Split.of(order.lines(), lines)
+                .filter(it -> it.keeps(announced))
+                .map(_ ->
+                        Difference.without(
+                                billing().box(),
+                                order.id(),
+                                announced,
+                                givenUp(withdrawals().requested())))
+                .map(it -> Difference.without(it.after(), order.id(), lines, byCustomer).quote());
     }
 
     /// Tells what [#refund] would refund for these units. It changes nothing.
     ///
     /// @return empty if the order does not have these units
-    public Optional<Quote> quoteForStaff(List<OrderLine> lines, boolean besideWithdrawals) {
-        return Split.of(order.lines(), lines, true)
-                .map(split ->
-                        amounts(
-                                        split,
-                                        besideWithdrawals
-                                                ? List.of()
-                                                : withdrawals()
-                                                        .announcedAmong(split.removedUnits()))
-                                .quote());
+    public Optional<Quote> quoteForStaff(
+            List<OrderLine> lines, boolean besideWithdrawals, @Nullable ReturnReason reason) {
+        return Split.of(order.lines(), lines)
+                .map(it -> without(it, withdrawn(it, besideWithdrawals), reason).quote());
     }
 
     private Optional<Outcome> whyNotRefundable() {
@@ -201,29 +208,43 @@ public record ReductionRules(Order order, OrderBatch batch) {
                 : Optional.empty();
     }
 
-    private ReductionAmounts amounts(Split split, List<OrderLine> byCustomer) {
-        return ReductionAmounts.of(
-                order.bill(), order.thresholds(), split, byCustomer, captured() != null);
+    private List<Withdrawal> withdrawn(Split split, boolean besideWithdrawals) {
+        return besideWithdrawals ? List.of() : withdrawals().announcedAmong(split.removedUnits());
+    }
+
+    /// @param reason as [ReduceOrder#returnReason]
+    private Difference without(
+            Split split, List<Withdrawal> withdrawn, @Nullable ReturnReason reason) {
+        var units = split.removedUnits();
+        var byCustomer = givenUp(withdrawn);
+        if (reason != null) {
+            byCustomer = reason.isShopsFault() ? List.of() : units;
+        }
+        return Difference.without(billing().box(), order.id(), units, byCustomer);
+    }
+
+    private static List<OrderLine> givenUp(List<Withdrawal> withdrawn) {
+        return withdrawn.stream()
+                .filter(it -> !it.reason().isShopsFault())
+                .map(Withdrawal::units)
+                .toList();
     }
 
     private Outcome reduce(
             Split split,
-            ReductionAmounts amounts,
+            boolean restock,
+            Difference difference,
             @Nullable String reason,
             @Nullable String message) {
-        var payment = captured();
-        if (payment != null
-                && order.status().hasLeft()
-                && amounts.refunded() > 0
-                && amounts.refunded() == payment.rest()) {
-            order.markRefunded();
-        }
         if (!split.removed().isEmpty()) {
             order.handover().markContentsChanged();
         }
-        order.setThresholds(amounts.thresholds());
-        order.setBill(amounts.rest());
-        var reduction = add(split, amounts, reason, message);
+        billing().settleOthers(difference.before(), difference.after());
+        billing().store(difference.after().member(order.id()));
+        if (!restock) {
+            writeOff(split);
+        }
+        var reduction = billing().refund(difference, split.removed(), reason, message);
         askForStock(reduction);
         return new Outcome.Reduced(order, reduction);
     }
@@ -231,52 +252,33 @@ public record ReductionRules(Order order, OrderBatch batch) {
     /// Ends an order that has nothing left to send, and refunds it in full. The order keeps its
     /// lines, and the saga returns their stock.
     private Outcome end(Split split, long rest, ReduceOrder wanted) {
-        var lines =
-                order.lines().stream()
-                        .map(line -> line.plusWrittenOff(wanted.restock() ? 0 : line.quantity()))
-                        .toList();
-        var amounts =
-                new ReductionAmounts(
-                        Bill.of(lines, order.bill().deliveryCost()),
-                        order.thresholds(),
-                        Repricing.NONE,
-                        rest,
-                        0);
+        var difference =
+                without(split, List.of(), null)
+                        .refunding(rest, new ReduceOrder.AmountFor.WholeOrder())
+                        .orElseThrow();
         var reduction =
                 batch.reductions.put(
-                        add(split, amounts, wanted.reason(), wanted.message())
+                        billing()
+                                .refund(
+                                        difference,
+                                        split.removed(),
+                                        wanted.reason(),
+                                        wanted.message())
                                 .with(batch.now, null));
-        order.setBill(amounts.rest());
+        if (!wanted.restock()) {
+            writeOff(split);
+        }
         // The cancellation has no message for the customer, because the refund carries it.
         new LockedOrder(order, batch)
                 .end(new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()));
         return new Outcome.Reduced(order, reduction);
     }
 
-    private Reduction add(
-            Split split,
-            ReductionAmounts amounts,
-            @Nullable String reason,
-            @Nullable String message) {
-        var id = new ReductionId(batch.ids.get());
-        if (amounts.refunded() > 0) {
-            var payment = Objects.requireNonNull(captured());
-            batch.payments.put(payment.partlyRefunded(amounts.refunded(), batch.now));
-            refunds().request(id.value(), amounts.refunded());
+    private void writeOff(Split split) {
+        for (var units : split.removed()) {
+            var line = order.bill().lineOf(units.productId());
+            order.setBill(order.bill().with(line.plusWrittenOff(units.quantity())));
         }
-        return new Reduction(
-                id,
-                order.id(),
-                order.version(),
-                split.removed(),
-                amounts.refunded(),
-                amounts.retained(),
-                amounts.repricing().amount(),
-                reason,
-                message,
-                batch.now,
-                null,
-                null);
     }
 
     /// Publishes the reduction, and schedules a repetition for as long as its stock is not settled.
@@ -327,8 +329,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
         return new WithdrawalRules(order, batch);
     }
 
-    private RefundRules refunds() {
-        return new RefundRules(order, batch);
+    private BillingRules billing() {
+        return new BillingRules(order, batch);
     }
 
     private @Nullable Payment captured() {

@@ -111,7 +111,8 @@ public record RefundRules(Order order, OrderBatch batch) {
 
     boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
-        return payment.status() == PaymentStatus.RETURNED || payment.rest() == 0;
+        return (payment.status() == PaymentStatus.RETURNED && order.keptForBox() == 0)
+                || payment.rest() == 0;
     }
 
     @Nullable Reduction reductionOf(Refund refund) {

@@ -91,7 +91,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         boolean takesEverything =
                 !made.lines().isEmpty()
                         && order.status().isInShop()
-                        && Split.of(order.lines(), made.lines(), true)
+                        && Split.of(order.lines(), made.lines())
                                 .filter(Split::isEverything)
                                 .isPresent();
         if (takesEverything

@@ -37,18 +37,19 @@ public record RestatementRules(Order order, OrderBatch batch) {
         return events;
     }
 
-    /// States what was paid, and so counts the bottles that were refunded since. The discount is
-    /// what the amount leaves of the prices and the delivery cost.
+    /// States the bill as it was paid.
     private OrderPaid paid(Payment payment, Instant at) {
+        var bill =
+                batch.reductions.of(order).stream()
+                        .filter(it -> it.amount() > 0 || it.requestedAt().isAfter(at))
+                        .min(Comparator.comparingLong(Reduction::orderVersion))
+                        .map(Reduction::before)
+                        .orElse(order.bill());
         var lines =
-                order.lines().stream()
-                        .map(line -> asPaid(line, at))
-                        .filter(line -> line.quantity() > 0)
+                bill.lines().stream()
+                        .filter(it -> it.quantity() > 0)
+                        .map(LineItem::priced)
                         .toList();
-        long subtotal =
-                lines.stream()
-                        .mapToLong(it -> Math.multiplyExact(it.unitPrice(), it.quantity()))
-                        .sum();
         var present = OrderEvents.paid(order, batch.settings.fulfilment()).purchase();
         return new OrderPaid(
                 order.id(),
@@ -59,7 +60,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
                 at,
                 new Purchase(
                         lines,
-                        Math.max(0, subtotal + order.bill().deliveryCost() - payment.amount()),
+                        bill.discount(),
                         present.storeName(),
                         present.storeAddress(),
                         present.toAddress(),
@@ -67,22 +68,6 @@ public record RestatementRules(Order order, OrderBatch batch) {
                         present.deliveryAddress(),
                         present.replaces(),
                         present.withdrawalDays()));
-    }
-
-    private PricedLine asPaid(LineItem line, Instant paidAt) {
-        int removed =
-                batch.reductions.of(order).stream()
-                        .filter(reduction -> reduction.requestedAt().isAfter(paidAt))
-                        .flatMap(reduction -> reduction.removed().stream())
-                        .filter(it -> it.productId().equals(line.productId()))
-                        .mapToInt(LineItem::quantity)
-                        .sum();
-        return new PricedLine(
-                line.productId(),
-                Objects.requireNonNull(line.title()),
-                line.unitPrice(),
-                line.quantity() + removed,
-                line.packSize());
     }
 
     /// Only the present step is restated, because an earlier pick-up code or tracking number is of
@@ -156,7 +141,8 @@ public record RestatementRules(Order order, OrderBatch batch) {
                                             order.version(),
                                             order.customerId(),
                                             line,
-                                            at)));
+                                            at,
+                                            parts.getFirst().reason())));
                 });
     }
 

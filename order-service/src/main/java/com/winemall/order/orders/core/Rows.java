@@ -1,37 +1,43 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderId;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of one table that belong to the orders of a batch. They are read when a rule first asks
 /// for them, for all orders at once, so a batch reads only the tables that it needs.
 final class Rows<T> {
 
-    private final Supplier<Collection<T>> source;
+    private final Set<OrderId> orders;
+    private final OrderBatch.Source<T> source;
     private final Function<T, OrderId> orderOf;
     private final Function<T, Object> keyOf;
     private final Map<OrderId, Map<Object, T>> current = new HashMap<>();
     private final Map<Object, T> changed = new LinkedHashMap<>();
-    private boolean isRead;
+    private Set<OrderId> read = Set.of();
 
-    Rows(Supplier<Collection<T>> source, Function<T, OrderId> orderOf, Function<T, Object> keyOf) {
+    /// @param orders a view of those in the batch, which grows when a box is locked
+    Rows(
+            Set<OrderId> orders,
+            OrderBatch.Source<T> source,
+            Function<T, OrderId> orderOf,
+            Function<T, Object> keyOf) {
+        this.orders = orders;
         this.source = source;
         this.orderOf = orderOf;
         this.keyOf = keyOf;
     }
 
     List<T> of(Order order) {
-        if (!isRead) {
-            source.get()
+        if (!read.contains(order.id())) {
+            source.of(orders)
                     .forEach(row -> rowsOf(orderOf.apply(row)).putIfAbsent(keyOf.apply(row), row));
-            isRead = true;
+            read = Set.copyOf(orders);
         }
         return List.copyOf(rowsOf(order.id()).values());
     }

@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param settledAt when they were refunded, or the request ended without that
 /// @param refundedInAdvance whether they were refunded, and staff still wait for them
 /// @param deduction what staff did not refund when they received them, in minor units
+/// @param reason as the customer has stated it, or as staff have corrected it
 public record Withdrawal(
         UUID id,
         OrderId orderId,
@@ -25,10 +27,16 @@ public record Withdrawal(
         Instant requestedAt,
         @Nullable Instant settledAt,
         boolean refundedInAdvance,
-        long deduction) {
+        long deduction,
+        ReturnReason reason) {
 
     static Withdrawal requested(
-            UUID id, OrderId order, PricedLine line, int quantity, Instant now) {
+            UUID id,
+            OrderId order,
+            PricedLine line,
+            int quantity,
+            ReturnReason reason,
+            Instant now) {
         return new Withdrawal(
                 id,
                 order,
@@ -39,7 +47,8 @@ public record Withdrawal(
                 now,
                 null,
                 false,
-                0);
+                0,
+                reason);
     }
 
     /// Returns whether staff wait for the bottles.
@@ -62,7 +71,24 @@ public record Withdrawal(
                 requestedAt,
                 settledAt,
                 refundedInAdvance,
-                deduction);
+                deduction,
+                reason);
+    }
+
+    /// @param found by staff; null keeps the reason
+    Withdrawal corrected(@Nullable ReturnReason found) {
+        return new Withdrawal(
+                id,
+                orderId,
+                productId,
+                name,
+                quantity,
+                status,
+                requestedAt,
+                settledAt,
+                refundedInAdvance,
+                deduction,
+                Objects.requireNonNullElse(found, reason));
     }
 
     Withdrawal refunded(boolean inAdvance, long deducted, Instant now) {
@@ -76,7 +102,8 @@ public record Withdrawal(
                 requestedAt,
                 Objects.requireNonNullElse(settledAt, now),
                 inAdvance,
-                deducted);
+                deducted,
+                reason);
     }
 
     /// Returns this withdrawal once staff no longer wait for its bottles. A refund stays.
@@ -93,7 +120,8 @@ public record Withdrawal(
                         requestedAt,
                         now,
                         false,
-                        0);
+                        0,
+                        reason);
     }
 
     public enum Status {
@@ -110,9 +138,11 @@ public record Withdrawal(
     /// @param deduction from their refund, in minor units
     /// @param restock whether they are sold again
     /// @param message for the customer, with the refund
+    /// @param reason null for the one that the customer has stated
     public record Receipt(
             @Nullable Integer quantity,
             long deduction,
             boolean restock,
-            @Nullable String message) {}
+            @Nullable String message,
+            @Nullable ReturnReason reason) {}
 }

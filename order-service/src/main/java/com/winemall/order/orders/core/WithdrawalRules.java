@@ -3,10 +3,12 @@ package com.winemall.order.orders.core;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.Withdrawal.Receipt;
 import com.winemall.order.orders.core.Withdrawal.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Staff may also refund them before that. Either way, each bottle is refunded and restocked once.
 public record WithdrawalRules(Order order, OrderBatch batch) {
 
-    public Outcome request(ProductId product, int quantity) {
+    public Outcome request(ProductId product, int quantity, ReturnReason reason) {
         if (order.replaces() != null) {
             return new Outcome.NotPossible(
                     "This order is a replacement. Give the wine back under the order that it replaces");
@@ -45,10 +47,16 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         order.version(),
                         order.customerId(),
                         lineOf(product, quantity),
-                        batch.now));
+                        batch.now,
+                        reason));
         return done(
                 Withdrawal.requested(
-                        batch.ids.get(), order.id(), line.get().priced(), quantity, batch.now));
+                        batch.ids.get(),
+                        order.id(),
+                        line.get().priced(),
+                        quantity,
+                        reason,
+                        batch.now));
     }
 
     /// Records bottles that staff have received, and refunds them unless that was done in advance.
@@ -56,10 +64,12 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     public Outcome receive(UUID id, Receipt receipt) {
         var withdrawal = get(id);
         int quantity = Objects.requireNonNullElse(receipt.quantity(), withdrawal.quantity());
+        var reason = Objects.requireNonNullElse(receipt.reason(), withdrawal.reason());
         if (!withdrawal.awaitsBottles()) {
             boolean isRepeated =
                     withdrawal.status() == Status.REFUNDED
                             && quantity == withdrawal.quantity()
+                            && reason == withdrawal.reason()
                             && receipt.deduction() == withdrawal.deduction();
             return isRepeated ? new Outcome.Done(withdrawal) : alreadySettled(withdrawal);
         }
@@ -71,13 +81,21 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         if (!order.status().hasLeft()) {
             return new Outcome.NotPossible("The order has not left the shop");
         }
+        if (withdrawal.refundedInAdvance()
+                && reason.isShopsFault() != withdrawal.reason().isShopsFault()) {
+            return new Outcome.NotPossible(
+                    "These bottles were refunded in advance, so whose fault it was cannot be changed");
+        }
         var units = new OrderLine(withdrawal.productId(), quantity);
         var obstacle =
-                withdrawal.refundedInAdvance() ? restock(units, receipt) : refund(units, receipt);
+                withdrawal.refundedInAdvance()
+                        ? restock(units, receipt)
+                        : refund(units, reason, receipt);
         return obstacle.isPresent()
                 ? new Outcome.NotPossible(obstacle.get())
                 : done(
                         splitOff(withdrawal, quantity)
+                                .corrected(reason)
                                 .refunded(false, receipt.deduction(), batch.now));
     }
 
@@ -94,8 +112,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     /// @return why the receipt is refused
-    private Optional<String> refund(OrderLine units, Receipt receipt) {
-        return switch (new ReductionRules(order, batch).refundReturned(units, receipt)) {
+    private Optional<String> refund(OrderLine units, ReturnReason reason, Receipt receipt) {
+        return switch (new ReductionRules(order, batch).refundReturned(units, reason, receipt)) {
             case ReduceOrder.Outcome.Reduced _, ReduceOrder.Outcome.Settled _ -> Optional.empty();
             case ReduceOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
             case ReduceOrder.Outcome.TooMuch(var detail) -> Optional.of(detail);
@@ -138,12 +156,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     PricedLine lineOf(ProductId product, int quantity) {
-        var line =
-                order.lines().stream()
-                        .filter(it -> it.productId().equals(product))
-                        .findFirst()
-                        .orElseThrow();
-        return line.part(quantity).priced();
+        return order.bill().lineOf(product).withUnits(quantity).priced();
     }
 
     /// Returns the units that the customer is giving back, and that are not refunded yet.
@@ -151,17 +164,24 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return requested().stream().map(Withdrawal::units).toList();
     }
 
-    /// Returns as many of these units as are [#announced].
+    /// Returns the parts of the open requests that a refund of these units settles. The oldest
+    /// requests are settled first.
     ///
     /// @param units one line for each wine
-    List<OrderLine> announcedAmong(List<OrderLine> units) {
-        return units.stream()
-                .map(it ->
-                        new OrderLine(
-                                it.productId(),
-                                Math.min(it.quantity(), announcedOf(it.productId()))))
-                .filter(it -> it.quantity() > 0)
-                .toList();
+    List<Withdrawal> announcedAmong(List<OrderLine> units) {
+        List<Withdrawal> parts = new ArrayList<>();
+        for (var line : units) {
+            int left = line.quantity();
+            for (var withdrawal : requested()) {
+                if (left > 0 && withdrawal.productId().equals(line.productId())) {
+                    parts.add(
+                            withdrawal.part(
+                                    withdrawal.id(), Math.min(left, withdrawal.quantity())));
+                    left -= parts.getLast().quantity();
+                }
+            }
+        }
+        return parts;
     }
 
     private int announcedOf(ProductId product) {
@@ -171,20 +191,17 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                 .sum();
     }
 
-    /// Records that announced units were refunded in another way than by their receipt. The oldest
-    /// requests are settled first.
+    /// Records that announced units were refunded in another way than by their receipt.
     ///
+    /// @param parts from [#announcedAmong]
+    /// @param found the reason that staff have found; null keeps the customer's
     /// @param inAdvance whether staff go on waiting for the bottles
-    void refunded(List<OrderLine> units, boolean inAdvance) {
-        for (var line : units) {
-            int left = line.quantity();
-            for (var withdrawal : requested()) {
-                if (left > 0 && withdrawal.productId().equals(line.productId())) {
-                    var part = splitOff(withdrawal, Math.min(left, withdrawal.quantity()));
-                    batch.withdrawals.put(part.refunded(inAdvance, 0, batch.now));
-                    left -= part.quantity();
-                }
-            }
+    void refunded(List<Withdrawal> parts, @Nullable ReturnReason found, boolean inAdvance) {
+        for (var part : parts) {
+            batch.withdrawals.put(
+                    splitOff(get(part.id()), part.quantity())
+                            .corrected(found)
+                            .refunded(inAdvance, 0, batch.now));
         }
     }
 
@@ -204,7 +221,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return withdrawal.part(withdrawal.id(), units);
     }
 
-    private List<Withdrawal> requested() {
+    List<Withdrawal> requested() {
         return all().stream().filter(it -> it.status() == Status.REQUESTED).toList();
     }
 

@@ -35,7 +35,8 @@ class JdbcWithdrawals implements Withdrawals {
                             column("requested_at", "timestamptz", Withdrawal::requestedAt),
                             column("settled_at", "timestamptz", Withdrawal::settledAt),
                             column("refunded_in_advance", "boolean", Withdrawal::refundedInAdvance),
-                            column("deduction", "bigint", Withdrawal::deduction)));
+                            column("deduction", "bigint", Withdrawal::deduction),
+                            column("reason", "text", Withdrawal::reason)));
 
     private static final String SELECT = "select " + TABLE.names() + " from withdrawal ";
     private static final RowMapper<Withdrawal> ROW =

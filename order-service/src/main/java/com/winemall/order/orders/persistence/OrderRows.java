@@ -12,6 +12,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
+import com.winemall.order.orders.core.Basis;
 import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Conditions;
@@ -26,7 +27,6 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Pickup;
 import com.winemall.order.orders.core.Placement;
 import com.winemall.order.orders.core.Shipment;
-import com.winemall.order.orders.core.Thresholds;
 import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -149,11 +149,12 @@ final class OrderRows {
                                     "contents_changed_at",
                                     "timestamptz",
                                     it -> it.handover().contentsChangedAt()),
-                            column("thresholds", "jsonb", OrderRows::thresholdsJson),
+                            column("basis", "jsonb", OrderRows::basisJson),
                             column(
                                     "deadline_counts_from",
                                     "timestamptz",
                                     Order::deadlineCountsFrom),
+                            column("kept_for_box", "bigint", Order::keptForBox),
                             column("refunded", "boolean", Order::isRefunded),
                             column("units_kept", "integer", Order::unitsKept),
                             column("pickup", "jsonb", it -> json(it.handover().pickup())),
@@ -216,7 +217,8 @@ final class OrderRows {
         state.refunded = row.getBoolean("refunded");
         state.unitsKept = row.getObject("units_kept", Integer.class);
         state.contentsChangedAt = instantOrNull(row, "contents_changed_at");
-        state.thresholds = thresholds(row);
+        state.keptForBox = row.getLong("kept_for_box");
+        state.basis = basis(row);
         state.deadlineCountsFrom = instantOrNull(row, "deadline_counts_from");
         state.replaces = convert(row.getObject("replaces", UUID.class), OrderId::new);
         return new Order(placement(row), state);
@@ -264,13 +266,13 @@ final class OrderRows {
         return convert(row.getString("fulfilment"), it -> JSON.readValue(it, Fulfilment.class));
     }
 
-    private static Thresholds thresholds(ResultSet row) throws SQLException {
-        var json = row.getString("thresholds");
-        return json == null ? Thresholds.NONE : JSON.readValue(json, Thresholds.class);
+    private static Basis basis(ResultSet row) throws SQLException {
+        var json = row.getString("basis");
+        return json == null ? Basis.NONE : JSON.readValue(json, Basis.class);
     }
 
-    private static @Nullable String thresholdsJson(Order order) {
-        return order.thresholds().equals(Thresholds.NONE) ? null : json(order.thresholds());
+    private static @Nullable String basisJson(Order order) {
+        return order.basis().equals(Basis.NONE) ? null : json(order.basis());
     }
 
     private static List<String> withdrawnNumbers(ResultSet row) throws SQLException {

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.reduction;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Quote;
@@ -14,6 +15,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +46,18 @@ class QuoteController {
                         isOwn.or(_ -> caller.isStaff()),
                         it ->
                                 isOwn.test(it.order())
-                                        ? it.reductions().quoteForCustomer(lines)
+                                        ? it.reductions()
+                                                .quoteForCustomer(
+                                                        lines,
+                                                        Objects.requireNonNullElse(
+                                                                body.returnReason(),
+                                                                ReturnReason.CHANGED_MIND))
                                         : it.reductions()
                                                 .quoteForStaff(
                                                         lines,
                                                         Boolean.TRUE.equals(
-                                                                body.besideWithdrawals())))
+                                                                body.besideWithdrawals()),
+                                                        body.returnReason()))
                 .orElseThrow(() -> OrderProblem.notFound(id))
                 .map(QuoteView::of)
                 .orElseThrow(() ->
@@ -58,10 +66,12 @@ class QuoteController {
     }
 
     /// @param besideWithdrawals for staff, as in a refund
+    /// @param returnReason why the bottles would be given back
     record NewQuote(
             @NotNull @Size(min = 1, max = RequestedLine.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
-            @Nullable Boolean besideWithdrawals)
+            @Nullable Boolean besideWithdrawals,
+            @Nullable ReturnReason returnReason)
             implements StrictBody {}
 
     /// All amounts are in minor units.
@@ -77,13 +87,13 @@ class QuoteController {
             long refund, long total, long discountLost, long deliveryCostAdded, long shortfall) {
 
         static QuoteView of(Quote quote) {
-            var repricing = quote.repricing();
+
             return new QuoteView(
                     quote.refund(),
                     quote.total(),
-                    repricing.discountLost(),
-                    repricing.deliveryCostAdded(),
-                    repricing.shortfall());
+                    quote.discountLost(),
+                    quote.deliveryCostAdded(),
+                    quote.shortfall());
         }
     }
 }

@@ -8,6 +8,7 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderTable;
+import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReductionId;
@@ -37,6 +38,14 @@ class Reductions implements OrderTable<Reduction> {
                             column("order_id", "uuid", Reduction::orderId),
                             column("order_version", "bigint", Reduction::orderVersion),
                             column("removed", "jsonb", it -> JSON.writeValueAsString(it.removed())),
+                            column(
+                                    "bill_before",
+                                    "jsonb",
+                                    it -> JSON.writeValueAsString(it.before())),
+                            column(
+                                    "bill_after",
+                                    "jsonb",
+                                    it -> JSON.writeValueAsString(it.after())),
                             column("amount", "bigint", Reduction::amount),
                             column("retained", "bigint", Reduction::retained),
                             column("repriced", "bigint", Reduction::repriced),
@@ -83,6 +92,8 @@ class Reductions implements OrderTable<Reduction> {
                 new OrderId(row.getObject("order_id", UUID.class)),
                 row.getLong("order_version"),
                 List.of(JSON.readValue(row.getString("removed"), LineItem[].class)),
+                JSON.readValue(row.getString("bill_before"), Bill.class),
+                JSON.readValue(row.getString("bill_after"), Bill.class),
                 row.getLong("amount"),
                 row.getLong("retained"),
                 row.getLong("repriced"),

@@ -2,6 +2,7 @@ package com.winemall.order.orders.reduction;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Refunds;
@@ -104,7 +105,8 @@ class RefundController {
                         body.message() == null || body.message().isBlank() ? null : body.message(),
                         body.restock(),
                         body.amountFor(),
-                        Boolean.TRUE.equals(body.besideWithdrawals()));
+                        Boolean.TRUE.equals(body.besideWithdrawals()),
+                        body.returnReason());
         var outcome = batches.change(new OrderId(id), it -> it.reductions().refund(wanted));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(_, var reduction) ->
@@ -150,6 +152,8 @@ class RefundController {
     /// @param forDelivery true if the amount lowers the delivery cost
     /// @param besideWithdrawals true if the lines are other bottles than those that the customer is
     ///   giving back
+    /// @param returnReason for all lines; without it, bottles that are given back have the
+    ///   customer's reason, and others are the shop's fault
     record NewRefund(
             @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
@@ -159,7 +163,8 @@ class RefundController {
             @NotNull Boolean restock,
             @Nullable UUID forProductId,
             @Nullable Boolean forDelivery,
-            @Nullable Boolean besideWithdrawals)
+            @Nullable Boolean besideWithdrawals,
+            @Nullable ReturnReason returnReason)
             implements StrictBody {
 
         boolean namesItsSubject() {
@@ -177,12 +182,14 @@ class RefundController {
     }
 
     /// @param amount in minor units
+    /// @param delivery the part of the amount that is for the delivery; absent if there is none
     /// @param state why it is PENDING, or how it was REFUNDED
     /// @param settlement how staff paid it
     /// @param reason only for staff
     record RefundView(
             UUID id,
             long amount,
+            @Nullable Long delivery,
             Status status,
             RefundState state,
             @Nullable String settlement,
@@ -199,6 +206,7 @@ class RefundController {
             return new RefundView(
                     reduction.id().value(),
                     reduction.amount(),
+                    deliveryOf(reduction),
                     isFree ? Status.REFUNDED : Status.PENDING,
                     isFree ? RefundState.REFUNDED : RefundState.REQUESTED,
                     null,
@@ -215,6 +223,7 @@ class RefundController {
             return new RefundView(
                     refund.id(),
                     refund.amount(),
+                    deliveryOf(reduction),
                     isPaid ? Status.REFUNDED : Status.PENDING,
                     refund.state(),
                     refund.settlement(),
@@ -223,6 +232,10 @@ class RefundController {
                     reduction == null ? List.of() : linesOf(reduction),
                     refund.requestedAt(),
                     isPaid ? refund.since() : null);
+        }
+
+        private static @Nullable Long deliveryOf(@Nullable Reduction reduction) {
+            return reduction == null || reduction.delivery() == 0 ? null : reduction.delivery();
         }
 
         private static List<LineView> linesOf(Reduction reduction) {

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An order in answers. Amounts are in minor units.
 ///
+/// @param bought all that was paid for; present once some of it was cancelled or refunded
+/// @param keptForBox what a cancelled order pays for the delivery of the rest of its box
 /// @param termsVersion of the merchant's terms that the customer was shown
 /// @param conditions under which it was placed; may be absent in the answer that accepts it
 /// @param placedBy the member of staff who placed it at the customer's request
@@ -49,11 +51,13 @@ public record OrderView(
         OrderStatus status,
         @Nullable CancelReason reason,
         List<LineView> lines,
+        @Nullable List<BoughtLine> bought,
         @Nullable CouponCode couponCode,
         long subtotal,
         long discount,
         long deliveryCost,
         long total,
+        @Nullable Long keptForBox,
         @Nullable Instant paymentDueAt,
         @Nullable Integer position,
         @Nullable SaleId eventId,
@@ -99,11 +103,13 @@ public record OrderView(
                 order.status(),
                 order.reason(),
                 order.linesLeft().stream().map(LineView::of).toList(),
+                order.basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
                 order.checkout().couponCode(),
                 order.bill().subtotal(),
                 order.bill().discount(),
                 order.bill().deliveryCost(),
                 order.total(),
+                order.keptForBox() == 0 ? null : order.keptForBox(),
                 order.paymentDueAt(),
                 order.position(),
                 order.saleId(),
@@ -123,7 +129,7 @@ public record OrderView(
                 order.handover().packedAt(),
                 order.handover().boxId(),
                 order.status().isInShop() ? order.handover().contentsChangedAt() : null,
-                order.thresholds().couponLapsed() ? true : null,
+                order.basis().couponLapsed() ? true : null,
                 order.replaces(),
                 order.isRefunded() ? true : null,
                 byStaff == null ? null : byStaff.message(),
@@ -208,6 +214,32 @@ public record OrderView(
                     agreed.delivery().freeFrom(),
                     agreed.vatPercent(),
                     agreed.withdrawalDays());
+        }
+    }
+
+    /// @param quantity the units that were paid for
+    /// @param refunded those of them that were cancelled or refunded since
+    /// @param packSize the bottles in one unit; absent for single bottles
+    public record BoughtLine(
+            ProductId productId,
+            @JsonIgnore @Nullable LocalizedText title,
+            long unitPrice,
+            int quantity,
+            int refunded,
+            @Nullable Integer packSize)
+            implements Titled {
+
+        static List<BoughtLine> allOf(Order order) {
+            return order.linesBought().stream()
+                    .map(it ->
+                            new BoughtLine(
+                                    it.productId(),
+                                    it.title(),
+                                    it.unitPrice(),
+                                    it.quantity(),
+                                    order.basis().lineOf(it.productId()).refunded(),
+                                    it.packSize()))
+                    .toList();
         }
     }
 }

@@ -79,8 +79,8 @@ class BoxRulesTest {
     }
 
     @Test
-    void an_added_order_pays_no_delivery_when_it_becomes_too_small_for_a_free_one() {
-        second.order.setThresholds(new Thresholds(0, false, 70_000, 3_000, 0));
+    void an_added_order_pays_no_delivery_when_it_becomes_smaller() {
+
         add(second, first);
 
         second.cancel(StoredOrder.BY_CUSTOMER, StoredOrder.BAROLO, 1);

@@ -241,7 +241,7 @@ class ReductionRulesTest {
     }
 
     private static Outcome refund(StoredOrder it, long amount, AmountFor subject) {
-        var wanted = new ReduceOrder(List.of(), amount, "label", null, false, subject, false);
+        var wanted = new ReduceOrder(List.of(), amount, "label", null, false, subject, false, null);
         return it.change(locked -> locked.reductions().refund(wanted));
     }
 

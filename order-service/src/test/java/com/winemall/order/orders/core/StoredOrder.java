@@ -9,6 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
@@ -219,7 +220,10 @@ public final class StoredOrder {
         }
         var sources =
                 new OrderBatch.Sources(
-                        _ -> Stream.ofNullable(payment).toList(),
+                        _ ->
+                                neighbours.stream()
+                                        .flatMap(it -> Stream.ofNullable(it.payment))
+                                        .toList(),
                         _ -> Stream.ofNullable(extension).toList(),
                         _ -> reductions.values(),
                         _ -> refunds.values(),
@@ -234,7 +238,7 @@ public final class StoredOrder {
                 new OrderBatch(
                         now,
                         settings,
-                        () -> new UUID(2, ++ids),
+                        () -> new UUID(2, ++neighbours.getFirst().ids),
                         List.of(reread(order), reread(other.order)),
                         sources);
         var result = rule.apply(batch.get(order.id()));
@@ -243,14 +247,18 @@ public final class StoredOrder {
                     .filter(it -> it.order.id().equals(changed.id()))
                     .forEach(it -> it.order = changed);
         }
-        batch.changedPayments().forEach(it -> payment = it);
+        batch.changedPayments().forEach(it -> stored(it.orderId()).payment = it);
         batch.changedExtensions().forEach(it -> extension = it);
-        batch.changedReductions().forEach(it -> reductions.put(it.id(), it));
-        batch.changedRefunds().forEach(it -> refunds.put(it.id(), it));
+        batch.changedReductions().forEach(it -> stored(it.orderId()).reductions.put(it.id(), it));
+        batch.changedRefunds().forEach(it -> stored(it.orderId()).refunds.put(it.id(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
         batch.placedOrders().forEach(it -> replacements.put(it.id(), it));
         return result;
+    }
+
+    private StoredOrder stored(OrderId id) {
+        return neighbours.stream().filter(it -> it.order.id().equals(id)).findAny().orElseThrow();
     }
 
     StoredOrder then(Consumer<LockedOrder> rule) {
@@ -327,7 +335,8 @@ public final class StoredOrder {
 
     /// Returns the id of the withdrawal.
     UUID announce(ProductId wine, int quantity) {
-        var outcome = change(it -> it.withdrawals().request(wine, quantity));
+        var outcome =
+                change(it -> it.withdrawals().request(wine, quantity, ReturnReason.CHANGED_MIND));
         return ((WithdrawalRules.Outcome.Done) outcome).withdrawal().id();
     }
 
@@ -337,7 +346,7 @@ public final class StoredOrder {
                 it.withdrawals()
                         .receive(
                                 withdrawal,
-                                new Withdrawal.Receipt(quantity, deduction, restock, null)));
+                                new Withdrawal.Receipt(quantity, deduction, restock, null, null)));
     }
 
     /// Closes the shop between these days after [#NOON], and goes to the first of them.

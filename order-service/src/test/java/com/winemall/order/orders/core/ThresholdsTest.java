@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,7 @@ class ThresholdsTest {
     @Test
     void
             a_customer_who_cancels_the_dear_wine_pays_the_full_price_of_the_cheap_one_and_its_delivery() {
-        assertThat(quote(it, BAROLO))
-                .isEqualTo(new Quote(0, 33_000, new Repricing(9_000, 3_000, 0)));
+        assertThat(quote(it, BAROLO)).isEqualTo(new Quote(0, 33_000, 9_000, 3_000, 0));
         it.assertUnchanged();
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
@@ -90,7 +90,8 @@ class ThresholdsTest {
                         null,
                         false,
                         new ReduceOrder.AmountFor.Wine(ALMAVIVA),
-                        false);
+                        false,
+                        null);
         it.paid().then(locked -> locked.reductions().refund(amount));
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
@@ -103,8 +104,7 @@ class ThresholdsTest {
         var barely =
                 anOrderOf(TO_ADDRESS, 93_000, 300_000L, almaviva(1, 20_000), barolo(1, 290_000))
                         .paid();
-        assertThat(quote(barely, ALMAVIVA))
-                .isEqualTo(new Quote(0, 217_000, new Repricing(14_000, 0, 73_000)));
+        assertThat(quote(barely, ALMAVIVA)).isEqualTo(new Quote(0, 217_000, 14_000, 0, 73_000));
         assertThat(barely.cancel(BY_CUSTOMER, ALMAVIVA, 1))
                 .isInstanceOf(ReduceOrder.Outcome.NotPossible.class);
         barely.assertUnchanged();
@@ -120,7 +120,9 @@ class ThresholdsTest {
 
     private static Quote quote(StoredOrder order, ProductId wine) {
         return order.change(locked ->
-                        locked.reductions().quoteForCustomer(List.of(new OrderLine(wine, 1))))
+                        locked.reductions()
+                                .quoteForCustomer(
+                                        List.of(new OrderLine(wine, 1)), ReturnReason.CHANGED_MIND))
                 .orElseThrow();
     }
 }

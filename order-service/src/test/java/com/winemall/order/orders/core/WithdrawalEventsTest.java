@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import java.util.UUID;
@@ -56,7 +57,7 @@ class WithdrawalEventsTest {
     }
 
     private UUID withdraw() {
-        stored.then(it -> it.withdrawals().request(ALMAVIVA, 1));
+        stored.then(it -> it.withdrawals().request(ALMAVIVA, 1, ReturnReason.CHANGED_MIND));
         return stored.batch.changedWithdrawals().getFirst().id();
     }
 }

@@ -162,7 +162,8 @@ class WithdrawalRulesTest {
                         null,
                         false,
                         new ReduceOrder.AmountFor.WholeOrder(),
-                        true);
+                        true,
+                        null);
         return it.change(locked -> locked.reductions().refund(wanted));
     }
 }

@@ -1,0 +1,155 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.ReduceOrder.AmountFor;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// Computes what the orders of a box owe (ADR 82). An order that travels alone is a box of its own.
+/// Every charge and refund is the difference between two results of [#owed]. Pure: no clock and no
+/// I/O. Amounts are in minor units.
+///
+/// @param first the order with which the box began
+/// @param rate of that order
+/// @param members if the delivery becomes cheaper, the last one is refunded first
+record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
+
+    static Box of(List<Order> orders) {
+        var first =
+                orders.stream().filter(it -> !it.handover().isAddedToBox()).findAny().orElseThrow();
+        return new Box(
+                first.id(),
+                first.conditions().delivery(),
+                orders.stream()
+                        .sorted(Comparator.comparing(it -> it.id().value()))
+                        .map(BoxMember::of)
+                        .toList());
+    }
+
+    /// Returns the box with the bills that follow from the [Basis] of its orders.
+    Box owed() {
+        var shares = deliveryShares();
+        return with(
+                members.stream()
+                        .map(it ->
+                                switch (it.stage()) {
+                                    case PAID ->
+                                            billed(it, Objects.requireNonNull(shares.get(it.id())));
+                                    case UNPAID ->
+                                            billed(
+                                                    it,
+                                                    Math.max(
+                                                            0,
+                                                            tariff(kept().plus(it.kept()))
+                                                                    - tariff(kept())));
+                                    case FIXED -> it;
+                                }));
+    }
+
+    private static BoxMember billed(BoxMember member, long delivery) {
+        return member.with(member.wines().withDeliveryCost(delivery))
+                .with(member.basis().withCouponLapsed(member.hasCouponLapsed()));
+    }
+
+    /// Returns what the paid orders owe for their delivery together. As with a coupon, keeping
+    /// fewer units never costs more than keeping more of them would.
+    private long delivery() {
+        long wines = paid().mapToLong(BoxMember::price).sum();
+        long cheapest =
+                Selection.combinations(paid().map(BoxMember::alternatives)).stream()
+                        .mapToLong(it -> it.price() + tariff(it))
+                        .min()
+                        .orElseThrow();
+        long goodwill =
+                paid().mapToLong(it ->
+                                it.basis().deliveryGoodwill()
+                                        + Math.max(0, it.basis().goodwill() - it.price()))
+                        .sum();
+        return Math.max(0, Math.min(tariff(kept()), cheapest - wines) - goodwill);
+    }
+
+    /// The delivery stays with the orders that have paid it. An increase is kept back from an order
+    /// whose wines have become cheaper.
+    private Map<OrderId, Long> deliveryShares() {
+        Map<OrderId, Long> shares = new HashMap<>();
+        long open = delivery();
+        for (boolean mayRise : List.of(false, true)) {
+            for (var member : paid().toList()) {
+                long room = Math.max(0, member.bill().total() - member.wines().total());
+                long most = mayRise ? room : Math.min(room, member.bill().deliveryCost());
+                long more = Math.min(open, most - shares.getOrDefault(member.id(), 0L));
+                shares.merge(member.id(), more, Long::sum);
+                open -= more;
+            }
+        }
+        return shares;
+    }
+
+    /// If the shop has failed to supply the first order, it bears the delivery of the others.
+    private long tariff(Selection units) {
+        var basis = member(first).basis();
+        boolean hasShopFailed =
+                basis.keepsNothing() && basis.lines().stream().anyMatch(it -> it.shopsFault() > 0);
+        return basis.sent() && !hasShopFailed ? units.deliveryAt(rate) : 0;
+    }
+
+    /// Returns what is owed after the facts of one order have changed. The shop asks for no second
+    /// payment, so what the payments do not cover becomes goodwill, and burdens no later refund.
+    Box after(BoxMember changed) {
+        long forWines =
+                changed.isPaid()
+                        ? Math.max(0, changed.wines().total() - changed.bill().total())
+                        : 0;
+        var basis = changed.basis().plusGoodwill(forWines, new AmountFor.WholeOrder());
+        var box = with(changed.with(basis)).owed();
+        long forDelivery =
+                box.delivery() - box.paid().mapToLong(it -> it.bill().deliveryCost()).sum();
+        var billed = box.member(changed.id());
+        return box.with(
+                billed.with(billed.basis().plusGoodwill(forDelivery, new AmountFor.Delivery())));
+    }
+
+    /// Returns by how much ordering only the kept units would cost more than the earlier box did.
+    long shortfallAgainst(Box before) {
+        long goodwill = paid().mapToLong(it -> it.basis().goodwill()).sum();
+        long delivery =
+                Math.max(
+                        0,
+                        tariff(kept())
+                                - paid().mapToLong(it -> it.basis().deliveryGoodwill()).sum());
+        return Math.max(
+                0,
+                kept().price()
+                        + delivery
+                        - goodwill
+                        - before.paid().mapToLong(it -> it.bill().total()).sum());
+    }
+
+    BoxMember member(OrderId id) {
+        return members.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
+    }
+
+    private Selection kept() {
+        return paid().map(BoxMember::kept).reduce(Selection.NONE, Selection::plus);
+    }
+
+    private Stream<BoxMember> paid() {
+        return members.stream().filter(BoxMember::isPaid);
+    }
+
+    private Box with(BoxMember last) {
+        return with(
+                Stream.concat(
+                        members.stream().filter(it -> !it.id().equals(last.id())),
+                        Stream.of(last)));
+    }
+
+    private Box with(Stream<BoxMember> next) {
+        return new Box(first, rate, next.toList());
+    }
+}

@@ -1,0 +1,59 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.DeliveryRate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Units that a customer keeps or could have kept, as the sums on which their price depends.
+/// Amounts are in minor units.
+///
+/// @param counted the subtotal that is compared with the minimums. It includes the units that are
+///   missing through the shop's fault
+record Selection(long counted, int bottles, long price, long priceWithoutCoupon) {
+
+    static final Selection NONE = new Selection(0, 0, 0, 0);
+
+    /// This bounds the work for a return of very many different wines.
+    private static final int COMBINATIONS_MAX = 10_000;
+
+    /// Goodwill stays with these units in full, so the others are worth what was paid for them.
+    static Selection of(LineItem item, Basis.Line facts, int units) {
+        var line = item.withUnits(units);
+        return new Selection(
+                item.withUnits(units + facts.shopsFault()).amount(),
+                line.bottles().count(),
+                Math.max(0, line.amount() - facts.goodwill() - facts.couponShareOf(units)),
+                Math.max(0, line.amount() - facts.goodwill()));
+    }
+
+    /// Returns the sums that result from taking one selection of each list.
+    static List<Selection> combinations(Stream<List<Selection>> choices) {
+        return choices.reduce(
+                List.of(NONE),
+                (sums, next) ->
+                        sums.stream()
+                                .flatMap(sum -> next.stream().map(sum::plus))
+                                .distinct()
+                                .limit(COMBINATIONS_MAX)
+                                .toList());
+    }
+
+    Selection plus(Selection other) {
+        return new Selection(
+                counted + other.counted,
+                bottles + other.bottles,
+                price + other.price,
+                priceWithoutCoupon + other.priceWithoutCoupon);
+    }
+
+    Selection withCouponFrom(long minimum) {
+        return counted < minimum
+                ? new Selection(counted, bottles, priceWithoutCoupon, priceWithoutCoupon)
+                : this;
+    }
+
+    long deliveryAt(DeliveryRate rate) {
+        return rate.costOf(new Bottles(bottles), counted);
+    }
+}
