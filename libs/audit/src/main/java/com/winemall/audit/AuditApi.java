@@ -32,7 +32,7 @@ public interface AuditApi {
     @GetExchange("/audit/changes")
     Set<UUID> changes(@RequestParam Instant since);
 
-    /// Returns a page of the [AuditFacts] with this name.
+    /// Returns a page of the [AuditFacts] or [ComputedFacts] with this name.
     ///
     /// @param ids returns only the facts about these; without any, all facts are returned
     /// @param after the last id of the page before

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,17 +34,20 @@ class AuditController implements AuditApi {
     private final ObjectProvider<Comparison> comparisons;
     private final ObjectProvider<AuditChanges> changes;
     private final Map<String, AuditFacts> facts;
+    private final ObjectProvider<ComputedFacts> computed;
 
     AuditController(
             AuditQueries queries,
             ObjectProvider<Invariant> invariants,
             ObjectProvider<Comparison> comparisons,
             ObjectProvider<AuditChanges> changes,
-            ObjectProvider<AuditFacts> facts) {
+            ObjectProvider<AuditFacts> facts,
+            ObjectProvider<ComputedFacts> computed) {
         this.queries = queries;
         this.invariants = invariants;
         this.comparisons = comparisons;
         this.changes = changes;
+        this.computed = computed;
         this.facts = facts.stream().collect(toMap(AuditFacts::name, each -> each));
     }
 
@@ -80,17 +84,21 @@ class AuditController implements AuditApi {
     @Override
     public List<Map<String, @Nullable Object>> facts(
             String name, @Nullable IdList ids, UUID after, int limit) {
+        Map<String, Object> parameters = new HashMap<>(scope(idsIn(ids).isEmpty(), idsIn(ids)));
+        parameters.put("after", after);
+        parameters.put("limit", limit);
         var found = facts.get(name);
-        if (found == null) {
-            throw new ProblemException(CommonProblem.NOT_FOUND, "There are no facts named " + name);
+        if (found != null) {
+            return queries.run(jdbc ->
+                    jdbc.sql(found.query()).params(parameters).query(AuditController::fact).list());
         }
-        return queries.run(jdbc ->
-                jdbc.sql(found.query())
-                        .params(scope(idsIn(ids).isEmpty(), idsIn(ids)))
-                        .param("after", after)
-                        .param("limit", limit)
-                        .query(AuditController::fact)
-                        .list());
+        return computed.stream()
+                .filter(it -> it.name().equals(name))
+                .findAny()
+                .orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "There are no facts named " + name))
+                .page(parameters);
     }
 
     private static Set<UUID> idsIn(@Nullable IdList list) {

@@ -98,6 +98,8 @@ public enum AuditRule {
     PAID_ORDER_HAS_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
     OUTCOME_HAS_MAIL(ORDER, NO_HOLD, 10, PUBLISH_OUTCOME, MEND_COPY),
     MAILED_ORDER_EXISTS(ORDER, HOLD, 10, SETTLE_ORDER),
+    /// No repair may rewrite a booking, so an operator decides who is to get the difference.
+    BOOKINGS_MATCH_OWED(ORDER, HOLD, 10),
     SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
 
     // What a service knows only from events, compared by order-orchestrator.

@@ -56,6 +56,15 @@ sealed interface Fact {
         }
     }
 
+    /// The money of a paid order, in minor units.
+    ///
+    /// @param booked its payment, less the refunds that were made
+    /// @param unbooked the refunds that were granted and have no booking, because they are under
+    ///   way, have failed, or were overtaken by a chargeback
+    /// @param owed what the order's terms ask for the wine that its customer keeps
+    record Balance(UUID orderId, long booked, long unbooked, long owed, Instant since)
+            implements Fact {}
+
     /// @param state HELD, COMMITTED or WAITING; MIXED if the lines of the order differ
     /// @param units that the order has, without those that it gave up
     record LiveHold(UUID orderId, String state, int units, Instant since) implements Fact {

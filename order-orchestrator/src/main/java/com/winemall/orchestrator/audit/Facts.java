@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
@@ -18,6 +19,10 @@ record Facts(UUID orderId, Map<Source, Fact> others, @Nullable SagaFact saga) {
 
     @Nullable OrderFact order() {
         return (OrderFact) others.get(Source.ORDERS);
+    }
+
+    @Nullable Balance balance() {
+        return (Balance) others.get(Source.BALANCES);
     }
 
     @Nullable LiveHold hold() {

@@ -61,7 +61,11 @@ record OrderRule(
                     new OrderRule(
                             AuditRule.MAILED_ORDER_EXISTS,
                             Set.of(Source.ORDERS, Source.MAILS),
-                            (facts, _) -> mailWithoutOrder(facts)));
+                            (facts, _) -> mailWithoutOrder(facts)),
+                    new OrderRule(
+                            AuditRule.BOOKINGS_MATCH_OWED,
+                            Set.of(Source.BALANCES),
+                            (facts, _) -> wrongBalance(facts)));
 
     private static @Nullable String disagreement(Facts facts) {
         var order = facts.order();
@@ -201,6 +205,18 @@ record OrderRule(
                         && mails != null
                         && Collections.disjoint(mails.kinds(), OrderFact.MAILS_OF_AN_END)
                 ? facts.orderId() + " does not exist, and its customer got a mail about it"
+                : null;
+    }
+
+    private static @Nullable String wrongBalance(Facts facts) {
+        var balance = facts.balance();
+        return balance != null && balance.booked() - balance.unbooked() != balance.owed()
+                ? "%s has bookings of %d, further refunds of %d, and owes %d"
+                        .formatted(
+                                facts.orderId(),
+                                balance.booked(),
+                                balance.unbooked(),
+                                balance.owed())
                 : null;
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.audit;
 
+import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
@@ -11,6 +12,7 @@ import java.util.UUID;
 /// The lists of facts that other services publish, ordered by order id.
 enum Source {
     ORDERS(ShopService.ORDERS, "orders", OrderFact.class),
+    BALANCES(ShopService.ORDERS, "balances", Balance.class),
     HOLDS(ShopService.PRODUCTS, "live-holds", LiveHold.class),
     COUPONS(ShopService.COUPONS, "live-redemptions", LiveRedemption.class),
     MAILS(ShopService.NOTIFICATIONS, "told-customers", ToldCustomer.class);

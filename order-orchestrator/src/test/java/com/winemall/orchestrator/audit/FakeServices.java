@@ -6,6 +6,7 @@ import com.winemall.audit.Check;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import com.winemall.audit.order.Doubts;
 import com.winemall.audit.order.NoticedRewind;
+import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
@@ -57,6 +58,7 @@ final class FakeServices implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         list("/orders/audit/orders");
+        list("/orders/audit/balances");
         list("/products/audit/live-holds");
         list("/orders/audit/sales");
         list("/products/audit/sale-units");
@@ -127,6 +129,10 @@ final class FakeServices implements AutoCloseable {
 
     void knows(OrderFact order) {
         put("/orders/audit/orders", order);
+    }
+
+    void knows(Balance balance) {
+        put("/orders/audit/balances", balance);
     }
 
     void knows(LiveHold hold) {

@@ -21,6 +21,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.audit.CopyAudit.Items;
+import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
@@ -111,6 +112,19 @@ class ShopAuditIT {
         assertThat(audit(2))
                 .hasSize(1 + OrderRule.ALL.size() + CopyRule.ALL.size())
                 .allMatch(Check::holds);
+    }
+
+    @Test
+    void bookings_that_differ_from_what_is_owed_are_found_and_a_refund_under_way_is_not() {
+        var refunding = UUID.randomUUID();
+        var wrong = UUID.randomUUID();
+        services.knows(new Balance(refunding, 200_000, 60_000, 140_000, clock.instant()));
+        services.knows(new Balance(wrong, 143_000, 0, 140_000, clock.instant()));
+        clock.advance(GRACE.plusMillis(1));
+
+        assertThat(check(AuditRule.BOOKINGS_MATCH_OWED).detail())
+                .isEqualTo(
+                        wrong + " has bookings of 143000, further refunds of 0, and owes 140000");
     }
 
     @Test

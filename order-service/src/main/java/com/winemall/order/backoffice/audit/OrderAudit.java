@@ -10,15 +10,19 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class OrderAudit {
 
-    /// The orders that have changed or whose payments have, their sales and boxes, and all sales
-    /// that are not over.
+    /// The orders that have changed or whose payments have, their sales, the other orders of their
+    /// boxes, and all sales that are not over.
     @Bean
     AuditChanges changes() {
         return new AuditChanges(
                 """
-                select unnest(array[id, sale_id, box_id])
+                select unnest(array[id, sale_id])
                 from customer_order
                 where updated_at >= :since
+                union all
+                select id from customer_order
+                where box_id = any(array(select box_id from customer_order
+                                         where updated_at >= :since and box_id is not null))
                 union all
                 select order_id from payment where updated_at >= :since
                 union all
@@ -74,8 +78,9 @@ class OrderAudit {
                 """);
     }
 
-    /// A change of the delivery cost must not reach the orders that were placed before it. This
-    /// checks the rates that have a highest price.
+    /// A change of the delivery cost must not reach the orders that were placed before it. An added
+    /// order has the rate of its box, and is checked with that. This checks the rates that have a
+    /// highest price.
     @Bean
     Invariant ordersKeepTheirDeliveryCost() {
         return new Invariant(
@@ -87,6 +92,7 @@ class OrderAudit {
                      lateral (select delivery_rate -> 'prices' -> -1 as parcel) largest,
                      lateral (select (parcel ->> 'cost')::bigint as most) price
                 where parcel -> 'upTo' is null and delivery_cost > most
+                  and coalesce(box_id, id) = id
                   and (:all or id = any(:ids::uuid[]))
                 """);
     }
@@ -139,16 +145,23 @@ class OrderAudit {
                 """);
     }
 
+    /// The orders of a box may share its delivery. This rule bounds their sum by the dearest price
+    /// of the rate, and [Balances] has the exact amounts.
     @Bean
     Invariant aBoxPaysOneDelivery() {
         return new Invariant(
                 AuditRule.BOX_PAYS_ONE_DELIVERY,
                 """
-                select box_id, 'the box of ' || box_id
-                from customer_order
-                where box_id is not null and (:all or box_id = any(:ids::uuid[]))
-                group by box_id
-                having count(distinct customer_id) > 1 or count(*) filter (where delivery_cost > 0) > 1
+                select box.id, 'the box of ' || box.id
+                from customer_order member
+                join customer_order box on box.id = member.box_id
+                where member.box_id is not null and (:all or member.box_id = any(:ids::uuid[]))
+                group by box.id
+                having count(distinct member.customer_id) > 1
+                    or box.delivery_rate -> 'prices' -> -1 -> 'upTo' is null
+                       and sum(case when member.status in ('PREPARING', 'SHIPPING', 'DELIVERED')
+                                    then member.delivery_cost else member.kept_for_box end)
+                           > (box.delivery_rate -> 'prices' -> -1 ->> 'cost')::bigint
                 """);
     }
 

@@ -5,7 +5,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param saleId the release or allocation of the order, if it has one
 /// @param reference the provider's own id of the payment
+/// @param country of the delivery address; null if the order has no address
 /// @param vatPercent the rate that the order keeps; null if it has none, and then its VAT is 0
+/// @param lines the difference between what the shop had kept for each wine before, and after
 public record Booking(
         Instant at,
         Kind kind,
@@ -22,26 +23,16 @@ public record Booking(
         CustomerId customerId,
         @Nullable SaleId saleId,
         @Nullable String reference,
+        @Nullable String country,
         @Nullable BigDecimal vatPercent,
-        Split split) {
+        List<Line> lines) {
 
     public long amount() {
-        return split.total();
+        return lines.stream().mapToLong(Line::amount).sum();
     }
 
     public long vat() {
-        return new IncludedVat(vatPercent).add(amount());
-    }
-
-    /// Returns the shares with their parts of [#vat].
-    public List<Line> lines() {
-        var vat = new IncludedVat(vatPercent);
-        List<Line> lines = new ArrayList<>();
-        split.shares()
-                .forEach((subject, it) ->
-                        lines.add(
-                                new Line(subject, it.units(), it.amount(), vat.add(it.amount()))));
-        return lines;
+        return lines.stream().mapToLong(Line::vat).sum();
     }
 
     public enum Kind {
@@ -58,6 +49,8 @@ public record Booking(
         CHARGEBACK
     }
 
+    /// @param vat may be a minor unit although the amount is 0, because the VAT of an order is
+    ///   rounded as a whole, and another line's refund can move that rounding
     public record Line(Split.Subject subject, int units, long amount, long vat) {
 
         public long bottles() {

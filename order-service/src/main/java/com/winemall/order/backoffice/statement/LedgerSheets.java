@@ -3,6 +3,7 @@ package com.winemall.order.backoffice.statement;
 import static com.winemall.order.backoffice.workbooks.Heading.AT;
 import static com.winemall.order.backoffice.workbooks.Heading.BOTTLES;
 import static com.winemall.order.backoffice.workbooks.Heading.BUYER;
+import static com.winemall.order.backoffice.workbooks.Heading.COUNTRY;
 import static com.winemall.order.backoffice.workbooks.Heading.CURRENCY;
 import static com.winemall.order.backoffice.workbooks.Heading.DISCOUNT;
 import static com.winemall.order.backoffice.workbooks.Heading.GROSS;
@@ -46,7 +47,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         VAT_RATE,
                         CURRENCY,
                         ORDER_ID,
-                        REFERENCE));
+                        REFERENCE,
+                        COUNTRY));
         for (var batch : ledger.batches()) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
             for (var it : batch.stream().filter(booking -> booking.amount() != 0).toList()) {
@@ -61,7 +63,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         it.vatPercent(),
                         file.currency(),
                         it.orderId(),
-                        it.reference());
+                        it.reference(),
+                        it.country());
                 sums.merge(it.kind(), new Sum(it.amount(), it.vat()), Sum::plus);
             }
         }
@@ -100,13 +103,15 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         VAT,
                         GROSS,
                         VAT_RATE,
-                        ORDER_ID));
+                        ORDER_ID,
+                        COUNTRY));
         for (var batch : ledger.batches()) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
             file.names()
                     .lookUpSkus(
                             batch.stream()
-                                    .flatMap(it -> it.split().shares().keySet().stream())
+                                    .flatMap(it -> it.lines().stream())
+                                    .map(Booking.Line::subject)
                                     .filter(Wine.class::isInstance)
                                     .map(it -> ((Wine) it).id()));
             for (var booking : batch) {
@@ -134,7 +139,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                 file.money(line.vat()),
                 file.money(line.amount()),
                 booking.vatPercent(),
-                booking.orderId());
+                booking.orderId(),
+                booking.country());
     }
 
     public String nameOf(Split.Subject subject) {

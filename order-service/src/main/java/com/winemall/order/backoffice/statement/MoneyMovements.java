@@ -8,6 +8,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentMode;
@@ -32,7 +33,13 @@ public class MoneyMovements {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /// A late charge may have another amount than its payment; its refund tells which.
-    private static final String PAID = "coalesce(refund.amount + payment.refunded, payment.amount)";
+    private static final String PAID =
+            """
+            case when refund.id is null then payment.amount
+                 else refund.amount + payment.refunded
+                      + (select kept_for_box from customer_order ended where ended.id = refund.id)
+            end
+            """;
 
     /// A live shop sees only its real payments, and a shop in trial mode only its test payments.
     private static final String MOVEMENTS =
@@ -52,14 +59,14 @@ public class MoneyMovements {
     private static final String PAID_ORDERS =
             """
             select customer_order.id, customer_id, sale_id, customer_order.status, lines,
-                   delivery_cost, vat_percent, captured_at, %s as paid, reference,
-                   (thresholds ->> 'deliveryFreeFrom')::bigint > 0 as had_free_delivery,
-                   (select jsonb_agg(jsonb_build_object('removed', removed, 'amount', amount,
-                                                        'retained', retained, 'repriced', repriced)
+                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, captured_at,
+                   %s as paid, reference, fulfilment -> 'address' ->> 'country' as country,
+                   (select jsonb_agg(jsonb_build_object('before', bill_before, 'after', bill_after,
+                                                        'amount', amount)
                                      order by order_version, id)
                     from order_reduction
                     where order_id = customer_order.id
-                      and (amount + retained > 0 or requested_at > captured_at)) as reductions,
+                      and (amount > 0 or retained > 0 or requested_at > captured_at)) as reductions,
                    (select jsonb_agg(jsonb_build_object('at', at, 'kind', kind, 'amount', amount)
                                      order by at, amount)
                     from returned_money
@@ -107,6 +114,11 @@ public class MoneyMovements {
         return new Ledger(keys, this::paidOrders);
     }
 
+    /// Returns all bookings of these orders, whose payments must have been captured.
+    public List<Booking> bookingsOf(Set<OrderId> ids) {
+        return paidOrders(ids).stream().flatMap(it -> it.bookings().stream()).toList();
+    }
+
     private List<PaidOrder> paidOrders(Set<OrderId> ids) {
         return jdbc.sql(PAID_ORDERS)
                 .param("ids", texts(ids, OrderId::value))
@@ -121,9 +133,13 @@ public class MoneyMovements {
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 sale == null ? null : new SaleId(sale),
                 OrderStatus.valueOf(row.getString("status")).isEnded(),
-                listOf(row.getString("lines"), LineItem[].class),
-                row.getLong("delivery_cost"),
-                row.getBoolean("had_free_delivery"),
+                new Bill(
+                        listOf(row.getString("lines"), LineItem[].class),
+                        row.getLong("subtotal"),
+                        row.getLong("discount"),
+                        row.getLong("delivery_cost")),
+                row.getLong("kept_for_box"),
+                row.getString("country"),
                 row.getBigDecimal("vat_percent"),
                 // A payment without a time of capture is in no statement, but its returns are.
                 Objects.requireNonNullElse(instantOrNull(row, "captured_at"), Instant.EPOCH),

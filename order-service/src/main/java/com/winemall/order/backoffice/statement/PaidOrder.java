@@ -4,18 +4,19 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
-import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Bill;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An order with all that has happened to its money. Pure: no clock and no I/O.
 ///
-/// @param lines as they are now, after all reductions
-/// @param hadFreeDelivery whether its delivery was free because of its size
+/// @param bill as it is now, after all reductions
+/// @param keptForBox what an order that has ended still pays for the delivery of its box
 /// @param paid what the provider has charged, in minor units
 /// @param reductions since the payment, the oldest first
 /// @param returns the oldest first
@@ -24,9 +25,9 @@ record PaidOrder(
         CustomerId customerId,
         @Nullable SaleId saleId,
         boolean isEnded,
-        List<LineItem> lines,
-        long deliveryCost,
-        boolean hadFreeDelivery,
+        Bill bill,
+        long keptForBox,
+        @Nullable String country,
         @Nullable BigDecimal vatPercent,
         Instant paidAt,
         long paid,
@@ -36,10 +37,11 @@ record PaidOrder(
 
     /// Returns the payment and each return, with the amounts that the statement has for them.
     List<Booking> bookings() {
-        var bill = PaidBill.of(this);
-        var kept = bill.payment();
-        List<Booking> bookings = new ArrayList<>(List.of(booking(paidAt, Kind.PAYMENT, kept)));
-        List<Split> due = new ArrayList<>(bill.refunds());
+        var paidBill = PaidBill.of(this);
+        var kept = paidBill.payment();
+        List<Booking> bookings =
+                new ArrayList<>(List.of(booking(paidAt, Kind.PAYMENT, Split.NONE, kept)));
+        List<Split> due = new ArrayList<>(paidBill.refunds());
         List<Split> made = new ArrayList<>();
         for (var money : returns) {
             Split split;
@@ -51,11 +53,12 @@ record PaidOrder(
                 // A refund has failed after all, or a lost dispute was won.
                 split =
                         take(made, -money.amount())
-                                .orElseGet(() -> bill.payment().inProportion(-money.amount()));
+                                .orElseGet(() -> paidBill.payment().inProportion(-money.amount()));
                 due.addFirst(split);
             }
-            kept = kept.plus(split);
-            bookings.add(booking(money.at(), money.kind(), split));
+            var after = kept.plus(split);
+            bookings.add(booking(money.at(), money.kind(), kept, after));
+            kept = after;
         }
         return bookings;
     }
@@ -79,23 +82,47 @@ record PaidOrder(
         return found;
     }
 
-    /// A refund of all that is left to send ends the order, which then keeps its lines. That last
-    /// reduction has not changed the bill.
-    List<Reduced> reductionsOfTheBill() {
-        boolean lastOneEndedIt =
-                isEnded
-                        && !reductions.isEmpty()
-                        && !reductions.getLast().removed().isEmpty()
-                        && reductions.stream().mapToLong(Reduced::amount).sum() == paid;
-        return lastOneEndedIt ? reductions.subList(0, reductions.size() - 1) : reductions;
+    /// An order that has ended keeps its last bill. Its later reductions have no wines, because
+    /// they only return what was kept for its box.
+    Bill billAsPaid() {
+        return reductions.stream()
+                .map(Reduced::before)
+                .filter(it -> it.subtotal() > 0)
+                .findFirst()
+                .orElse(bill);
     }
 
-    private Booking booking(Instant at, Kind kind, Split split) {
-        return new Booking(at, kind, id, customerId, saleId, reference, vatPercent, split);
+    /// Returns the difference between two states of what the shop keeps. VAT is rounded only for
+    /// the states, so the VAT of an order's bookings always adds up to that of its last state.
+    private Booking booking(Instant at, Kind kind, Split before, Split after) {
+        var vatBefore = new IncludedVat(vatPercent);
+        var vatAfter = new IncludedVat(vatPercent);
+        var moved = after.minus(before);
+        List<Booking.Line> changed = new ArrayList<>();
+        for (var subject : subjects()) {
+            var share = moved.shareOf(subject);
+            long vat =
+                    vatAfter.add(after.amountOf(subject)) - vatBefore.add(before.amountOf(subject));
+            if (vat != 0 || !share.equals(Split.Share.EMPTY)) {
+                changed.add(new Booking.Line(subject, share.units(), share.amount(), vat));
+            }
+        }
+        return new Booking(
+                at, kind, id, customerId, saleId, reference, country, vatPercent, changed);
+    }
+
+    /// A line keeps its place when its units are refunded. So this list never changes, and neither
+    /// does the rounding in a month that is over.
+    private List<Split.Subject> subjects() {
+        return Stream.<Split.Subject>concat(
+                        bill.lines().stream().filter(it -> it.title() != null).map(Split.Wine::of),
+                        Stream.of(Split.NoWine.values()))
+                .distinct()
+                .toList();
     }
 
     /// The money of a `Reduction`, whose fields have the same names.
-    record Reduced(List<LineItem> removed, long amount, long retained, long repriced) {}
+    record Reduced(Bill before, Bill after, long amount) {}
 
     /// A row of `returned_money`.
     ///

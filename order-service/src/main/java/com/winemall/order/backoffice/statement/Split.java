@@ -2,13 +2,12 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.LineItem;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 
 /// An amount of money, divided among the things that it is for. Amounts are in minor units.
 ///
@@ -23,18 +22,13 @@ public record Split(Map<Subject, Share> shares) {
                 : new Split(Map.of(subject, new Share(units, amount)));
     }
 
-    /// Returns the units of the lines, with their prices after discounts.
-    static Split of(List<LineItem> lines) {
-        return sum(lines, line -> of(Wine.of(line), line.quantity(), line.price()));
-    }
-
-    /// Returns the parts of the lines' discounts that staff have refunded as amounts.
-    static Split goodwillOf(List<LineItem> lines) {
-        return sum(lines, line -> of(Wine.of(line), 0, line.goodwill()));
-    }
-
-    private static Split sum(List<LineItem> lines, Function<LineItem, Split> part) {
-        return lines.stream().filter(it -> it.title() != null).map(part).reduce(NONE, Split::plus);
+    /// Returns the units of a bill with their prices after discounts, and its delivery.
+    static Split of(Bill bill) {
+        return bill.lines().stream()
+                .filter(it -> it.title() != null)
+                .map(it -> of(Wine.of(it), it.quantity(), it.price()))
+                .reduce(NONE, Split::plus)
+                .plus(of(NoWine.DELIVERY, 0, bill.deliveryCost()));
     }
 
     public long total() {
@@ -42,7 +36,11 @@ public record Split(Map<Subject, Share> shares) {
     }
 
     long amountOf(Subject subject) {
-        return shares.getOrDefault(subject, Share.EMPTY).amount();
+        return shareOf(subject).amount();
+    }
+
+    Share shareOf(Subject subject) {
+        return shares.getOrDefault(subject, Share.EMPTY);
     }
 
     Split plus(Split other) {
@@ -63,12 +61,6 @@ public record Split(Map<Subject, Share> shares) {
         Map<Subject, Share> negated = new LinkedHashMap<>();
         shares.forEach((subject, it) -> negated.put(subject, new Share(-it.units(), -it.amount())));
         return new Split(negated);
-    }
-
-    Split without(Subject subject) {
-        Map<Subject, Share> rest = new LinkedHashMap<>(shares);
-        rest.remove(subject);
-        return new Split(rest);
     }
 
     /// Returns this split with another total. The difference belongs to [NoWine#OTHER].

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -302,6 +303,54 @@ class SpreadsheetsIT {
         assertThat(sheet("/api/reports/sales?" + january, "By customer"))
                 .map(List::getFirst)
                 .containsExactly("Buyer", "Kim", "Former customer");
+    }
+
+    @Test
+    void six_bottles_that_are_refunded_one_by_one_leave_nothing_in_any_file() throws IOException {
+        var order = shop.placed();
+        var six = new PricedLine(Shop.ALMAVIVA, LocalizedText.of("Almaviva"), 39_000, 6);
+        shop.saga.send(Saga.completed(order, List.of(six), 0, 0, Shop.WINDOW));
+        shop.customer.awaitStatus(order, "NOTPAYED");
+        shop.deliver(shop.pay(order));
+        for (int refunds = 1; refunds <= 6; refunds++) {
+            shop.admin
+                    .post(order, "refunds", Shop.refundOf(Shop.ALMAVIVA, 1, "\"restock\":false"))
+                    .expect(201);
+            shop.awaitRefunds(
+                    order, Collections.nCopies(refunds, "REFUNDED").toArray(String[]::new));
+        }
+        jdbc.sql("update order_reduction set due_at = null where order_id = ?")
+                .param(order.value())
+                .update();
+        move("customer_order set vat_percent = 10, placed_at", "id", order, "2008-01-10T03:00:00Z");
+        move("payment set captured_at", "order_id", order, "2008-01-10T03:00:00Z");
+        move("returned_money set at", "order_id", order, "2008-01-11T03:00:00Z");
+        var month = "from=2008-01-01&until=2008-01-31";
+
+        assertThat(sheet("/api/reports/sales?" + month, "Total").getLast()).endsWith("0", "0", "0");
+        assertThat(sheet("/api/payments/statement?" + month, "Sums")).contains(sum("Total", 0));
+        assertThat(sheet("/api/payments/statement?" + month, "Lines"))
+                .map(row -> row.get(7))
+                .containsExactly("Bottles", "6", "-1", "-1", "-1", "-1", "-1", "-1");
+        assertThat(sheet("/api/orders?scope=all&" + month, "Orders").getLast())
+                .containsSequence("0", "0", "0", "10");
+    }
+
+    @Test
+    void the_statement_names_the_country_to_which_an_order_goes() throws IOException {
+        var toSeoul =
+                """
+                ,"fulfilment":{"type":"DELIVERY","address":{"recipient":"Kim","phone":"01012345678",
+                 "postalCode":"04524","line1":"110 Sejong-daero","country":"KR"}}
+                """;
+        var order = shop.pay(shop.accept(shop.order(toSeoul).expect(202).orderId(), 0, 3_000));
+        move("payment set captured_at", "order_id", order, "2009-01-10T03:00:00Z");
+
+        for (var name : List.of("Payments and refunds", "Lines")) {
+            assertThat(sheet("/api/payments/statement?from=2009-01-01&until=2009-01-31", name))
+                    .map(List::getLast)
+                    .containsOnly("Country", "KR");
+        }
     }
 
     @Test

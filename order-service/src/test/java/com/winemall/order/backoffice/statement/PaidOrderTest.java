@@ -9,6 +9,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.backoffice.statement.PaidOrder.Reduced;
 import com.winemall.order.backoffice.statement.PaidOrder.Returned;
+import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.LineItem;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Each test gives an order as it is stored after its reductions. Wine A costs 300, and B 200.
@@ -24,13 +26,13 @@ class PaidOrderTest {
     private static final Instant AT = Instant.parse("2026-03-01T12:00:00Z");
 
     private boolean isEnded;
-    private boolean hadFreeDelivery;
+    private long keptForBox;
     private final List<Reduced> reductions = new ArrayList<>();
     private final List<Returned> returns = new ArrayList<>();
 
     @Test
     void a_refunded_bottle_was_paid_with_its_share_of_the_coupon_and_goes_back_with_it() {
-        reduced(270, 0, 0, a(1, 30));
+        reduced(270, bill(30, a(2, 60), b(1, 20)), bill(30, a(1, 30), b(1, 20)));
         returned(Kind.REFUND, 270);
 
         assertThat(bookings(750, 30, a(1, 30), b(1, 20)))
@@ -39,29 +41,28 @@ class PaidOrderTest {
 
     @Test
     void a_refund_that_the_provider_has_not_made_does_not_count() {
-        reduced(300, 0, 0, a(1, 0));
+        reduced(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
 
         assertThat(bookings(600, 0, a(1, 0))).containsExactly("PAYMENT A 2 600");
     }
 
     @Test
     void a_refund_of_an_amount_lowers_only_what_it_was_for() {
-        reduced(50, 0, 0);
+        reduced(50, bill(50, a(1, 0), b(1, 0)), bill(50, a(1, 0), b(1, 50)));
         returned(Kind.REFUND, 50);
-        var lowered =
-                new LineItem(
-                        b(1, 0).productId(), LocalizedText.of("B"), 200, 1, null, 50, 0, null, 50);
+        reduced(50, bill(50, a(1, 0), b(1, 50)), bill(0, a(1, 0), b(1, 50)));
+        returned(Kind.REFUND, 50);
 
-        assertThat(bookings(550, 50, a(1, 0), lowered))
-                .containsExactly("PAYMENT A 1 300, B 1 200, DELIVERY 0 50", "REFUND B 0 -50");
-        assertThat(bookings(550, 0, a(1, 0), b(1, 0)))
+        assertThat(bookings(550, 0, a(1, 0), b(1, 50)))
                 .containsExactly(
-                        "PAYMENT A 1 300, B 1 200, DELIVERY 0 50", "REFUND DELIVERY 0 -50");
+                        "PAYMENT A 1 300, B 1 200, DELIVERY 0 50",
+                        "REFUND B 0 -50",
+                        "REFUND DELIVERY 0 -50");
     }
 
     @Test
     void what_the_shop_retains_of_a_returned_bottle_stays_with_its_wine() {
-        reduced(260, 40, 0, a(1, 0));
+        reduced(260, bill(0, a(1, 0), b(1, 0)), bill(0, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 260);
 
         assertThat(bookings(500, 0, a(0, 0), b(1, 0)))
@@ -70,8 +71,8 @@ class PaidOrderTest {
 
     @Test
     void the_rest_pays_for_the_free_delivery_and_the_coupon_that_it_has_lost() {
-        hadFreeDelivery = true;
-        reduced(220, 0, 50, a(1, 30));
+
+        reduced(220, bill(0, a(1, 30), b(1, 20)), bill(30, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 220);
 
         assertThat(bookings(450, 30, a(0, 0), b(1, 0)))
@@ -81,7 +82,7 @@ class PaidOrderTest {
 
     @Test
     void a_lost_coupon_is_not_taken_for_a_delivery_that_was_paid_from_the_start() {
-        reduced(250, 0, 20, a(1, 30));
+        reduced(250, bill(30, a(1, 30), b(1, 20)), bill(30, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 250);
 
         assertThat(bookings(480, 30, a(0, 0), b(1, 0)))
@@ -92,7 +93,7 @@ class PaidOrderTest {
     @Test
     void the_last_refund_of_a_cancelled_order_may_be_confirmed_before_an_earlier_one() {
         isEnded = true;
-        reduced(300, 0, 0, a(1, 0));
+        reduced(300, bill(30, a(1, 0), b(1, 0)), bill(30, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 230);
         returned(Kind.REFUND, 300);
 
@@ -106,7 +107,7 @@ class PaidOrderTest {
     @Test
     void a_refund_that_ends_the_order_does_not_double_the_lines_that_the_order_keeps() {
         isEnded = true;
-        reduced(600, 0, 0, a(2, 0));
+        reduced(600, bill(0, a(2, 0)), bill(0, a(0, 0)));
         returned(Kind.REFUND, 600);
 
         assertThat(bookings(600, 0, a(2, 0)))
@@ -115,7 +116,7 @@ class PaidOrderTest {
 
     @Test
     void a_refund_that_comes_back_and_is_paid_by_staff_counts_once() {
-        reduced(200, 0, 0, b(1, 0));
+        reduced(200, bill(0, a(1, 0), b(1, 0)), bill(0, a(1, 0), b(0, 0)));
         returned(Kind.REFUND, 200);
         returned(Kind.REFUND, -200);
         returned(Kind.REFUND_BY_STAFF, 200);
@@ -151,6 +152,69 @@ class PaidOrderTest {
         assertThat(payment.vat()).isEqualTo(28);
     }
 
+    @Test
+    void six_bottles_that_are_refunded_one_by_one_leave_no_vat() {
+        for (int kept = 6; kept > 0; kept--) {
+            reduced(39_000, bill(0, at39000(kept)), bill(0, at39000(kept - 1)));
+            returned(Kind.REFUND, 39_000);
+        }
+
+        assertThat(order(234_000, 0, at39000(0)).bookings())
+                .map(Booking::vat)
+                .containsExactly(21_273L, -3_546L, -3_545L, -3_546L, -3_545L, -3_546L, -3_545L);
+    }
+
+    @Test
+    void after_each_kind_of_booking_the_vat_is_that_of_the_money_which_the_shop_has() {
+        returned(Kind.REFUND, 39_000);
+        returned(Kind.REFUND, 39_000);
+        returned(Kind.REFUND, -39_000);
+        returned(Kind.REFUND_BY_STAFF, 39_000);
+        returned(Kind.CHARGEBACK, 39_000);
+        returned(Kind.CHARGEBACK, -39_000);
+        returned(Kind.CHARGEBACK, 156_000);
+
+        assertThat(order(234_000, 0, at39000(6)).bookings())
+                .map(Booking::vat)
+                .containsExactly(
+                        21_273L, -3_546L, -3_545L, 3_545L, -3_545L, -3_546L, 3_546L, -14_182L);
+    }
+
+    @Test
+    void a_refunded_wine_keeps_no_vat_and_its_payment_stays_as_it_was_booked() {
+        var payment = order(208, 0, a(1, 196), b(1, 96)).bookings().getFirst();
+        reduced(104, bill(0, a(1, 196), b(1, 96)), bill(0, a(0, 0), b(1, 96)));
+        returned(Kind.REFUND, 104);
+
+        var bookings = order(208, 0, a(0, 0), b(1, 96)).bookings();
+
+        assertThat(bookings.getFirst()).isEqualTo(payment);
+        assertThat(payment.lines()).map(Booking.Line::vat).containsExactly(9L, 10L);
+        assertThat(bookings.getLast().lines()).map(Booking.Line::vat).containsExactly(-9L, -1L);
+    }
+
+    @Test
+    void a_cancelled_order_pays_the_delivery_of_its_box_until_the_box_needs_none() {
+        isEnded = true;
+        keptForBox = 30;
+        returned(Kind.REFUND, 270);
+        var cancelled = bookings(300, 0, a(1, 0));
+
+        keptForBox = 0;
+        reduced(30, bill(30, a(0, 0)), bill(0, a(0, 0)));
+        returned(Kind.REFUND, 30);
+
+        assertThat(cancelled).containsExactly("PAYMENT A 1 300", "REFUND A -1 -300, DELIVERY 0 30");
+        assertThat(bookings(300, 0, a(1, 0)))
+                .containsExactly(
+                        cancelled.getFirst(), cancelled.getLast(), "REFUND DELIVERY 0 -30");
+    }
+
+    private static LineItem at39000(int quantity) {
+        return new LineItem(
+                a(1, 0).productId(), LocalizedText.of("A"), 39_000, quantity, null, 0, 0, null, 0);
+    }
+
     private static LineItem a(int quantity, long discount) {
         return new LineItem(
                 new ProductId(new UUID(0, 1)),
@@ -177,8 +241,16 @@ class PaidOrderTest {
                 0);
     }
 
-    private void reduced(long amount, long retained, long repriced, LineItem... removed) {
-        reductions.add(new Reduced(List.of(removed), amount, retained, repriced));
+    private static Bill bill(long deliveryCost, LineItem... lines) {
+        return new Bill(
+                List.of(lines),
+                Stream.of(lines).mapToLong(LineItem::amount).sum(),
+                Stream.of(lines).mapToLong(LineItem::discount).sum(),
+                deliveryCost);
+    }
+
+    private void reduced(long amount, Bill before, Bill after) {
+        reductions.add(new Reduced(before, after, amount));
     }
 
     private void returned(Kind kind, long amount) {
@@ -192,9 +264,9 @@ class PaidOrderTest {
                 new CustomerId(id),
                 null,
                 isEnded,
-                List.of(lines),
-                deliveryCost,
-                hadFreeDelivery,
+                bill(deliveryCost, lines),
+                keptForBox,
+                "KR",
                 BigDecimal.TEN,
                 AT,
                 paid,
@@ -208,6 +280,7 @@ class PaidOrderTest {
         return order(paid, deliveryCost, lines).bookings().stream()
                 .map(it ->
                         it.lines().stream()
+                                .filter(line -> line.units() != 0 || line.amount() != 0)
                                 .map(PaidOrderTest::text)
                                 .sorted()
                                 .collect(Collectors.joining(", ", it.kind() + " ", "")))

@@ -1,0 +1,190 @@
+package com.winemall.order.backoffice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
+import com.winemall.order.Shop;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.payments.RememberingProvider;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// What the audit reads about an order's money. It reports an order unless the booked amount, less
+/// the unbooked refunds, is what is owed.
+@OrderServiceTest
+@Tag("slow")
+class BalancesIT {
+
+    private static final String TO_SEOUL =
+            """
+            ,"fulfilment":{"type":"DELIVERY","address":{
+                "recipient":"Kim","phone":"010","postalCode":"04524","line1":"1 Sejong-daero","country":"KR"}}
+            """;
+
+    private final JdbcClient jdbc;
+    private final RememberingProvider provider;
+    private final OrderBatches batches;
+    @AutoClose private final Shop shop;
+
+    BalancesIT(
+            JdbcClient jdbc,
+            RememberingProvider provider,
+            OrderBatches batches,
+            @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.provider = provider;
+        this.batches = batches;
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void a_refund_that_is_booked_twice_shows() {
+        var order = shop.delivered();
+        shop.refund(order, 5_000).expect(201);
+        shop.awaitRefunds(order, "REFUNDED");
+
+        plant("insert into returned_money select * from returned_money where order_id = ?", order);
+
+        assertThat(balanceOf(order)).isEqualTo(new Balance(69_000, 0, 74_000));
+    }
+
+    @Test
+    void a_delivery_that_the_terms_do_not_ask_for_shows_although_bill_and_payment_agree() {
+        var order = shop.pay(toSeoul());
+
+        plant(
+                "update customer_order set delivery_rate = jsonb_set(delivery_rate, '{freeFrom}', '50000') where id = ?",
+                order);
+
+        assertThat(balanceOf(order)).isEqualTo(new Balance(82_000, 0, 79_000));
+    }
+
+    @Test
+    void a_refund_counts_once_when_it_fails_and_when_staff_pay_it() {
+        var order = shop.delivered();
+        var refund = shop.refund(order, 5_000).text("id");
+        shop.awaitRefunds(order, "REFUNDED");
+
+        provider.endRefunds(order, new RefundFailed("expired_or_canceled_card"));
+        shop.report(order);
+        shop.awaitRefunds(order, "FAILED");
+        var failed = balanceOf(order);
+        shop.admin
+                .post(
+                        "/api/payments/refunds/" + refund + "/settlement",
+                        "{\"settlement\":\"in cash\"}")
+                .expect(200);
+
+        assertThat(failed).isEqualTo(new Balance(79_000, 5_000, 74_000));
+        assertThat(balanceOf(order)).isEqualTo(new Balance(74_000, 0, 74_000));
+    }
+
+    @Test
+    void a_lost_dispute_and_an_erased_address_make_no_difference() {
+        var order = shop.deliver(shop.pay(toSeoul()));
+        var lost = new Dispute("dp_1", DisputeStatus.LOST, 82_000, "unknown", null, Instant.now());
+
+        batches.change(
+                order,
+                it -> {
+                    it.disputes().update(List.of(lost));
+                    it.erasePersonalData();
+                    return it;
+                });
+        var balance = balanceOf(order);
+        // Other tests list all disputes.
+        plant("delete from dispute where order_id = ?", order);
+
+        assertThat(balance).isEqualTo(new Balance(82_000, 0, 82_000));
+    }
+
+    @Test
+    void a_replacement_owes_nothing() {
+        var order = shop.deliver(shop.pay(toSeoul()));
+        var replacement =
+                shop.admin
+                        .post(order, "replacements", Shop.linesOf(new OrderLine(Shop.BAROLO, 1)))
+                        .expect(202)
+                        .orderId();
+        var barolo = new PricedLine(Shop.BAROLO, LocalizedText.of("Barolo"), 20_000, 1);
+
+        shop.saga.send(Saga.completed(replacement, List.of(barolo), 20_000, 0, Shop.WINDOW));
+        shop.saga.await(replacement, PaymentAuthorized.class);
+        shop.saga.commitStock(replacement);
+        shop.customer.awaitStatus(replacement, "PREPARING");
+
+        assertThat(balanceOf(replacement)).isEqualTo(new Balance(0, 0, 0));
+        assertThat(balanceOf(order)).isEqualTo(new Balance(82_000, 0, 82_000));
+    }
+
+    @Test
+    void an_order_is_priced_with_its_whole_box_and_checked_when_any_of_it_changes() {
+        var first = shop.pay(toSeoul());
+        plant(
+                "update customer_order set delivery_rate = jsonb_set(delivery_rate, '{freeFrom}', '100000') where id = ?",
+                first);
+        var added = toSeoul();
+        shop.customer
+                .put("/api/orders/" + added + "/box", "{\"orderId\":\"%s\"}".formatted(first))
+                .expect(200);
+        shop.pay(added);
+        shop.awaitRefunds(first, "REFUNDED");
+        var since = Instant.now();
+
+        shop.customer.post(added, "cancellation").expect(202);
+        shop.awaitRefunds(added, "REFUNDED");
+
+        assertThat(balanceOf(first)).isEqualTo(new Balance(79_000, 0, 79_000));
+        assertThat(balanceOf(added)).isEqualTo(new Balance(3_000, 0, 3_000));
+        assertThat(shop.admin.get("/audit/changes?since=" + since).expect(200).body().toString())
+                .contains(first.toString());
+        assertThat(shop.brokenChecksSince(since))
+                .noneMatch(it -> it.contains(first.toString()) || it.contains(added.toString()));
+    }
+
+    @Test
+    void a_page_goes_on_with_the_next_order_that_was_paid() {
+        var first = shop.paid();
+        shop.accepted();
+        var next = shop.paid();
+        shop.paid();
+
+        assertThat(balances("limit=1&after=" + first).values("orderId"))
+                .containsExactly(next.toString());
+    }
+
+    private OrderId toSeoul() {
+        return shop.accept(shop.order(TO_SEOUL).orderId(), Shop.DISCOUNT, 3_000);
+    }
+
+    private void plant(String change, OrderId order) {
+        assertThat(jdbc.sql(change).param(order.value()).update()).isOne();
+    }
+
+    private Answer balances(String query) {
+        return shop.admin.get("/audit/balances?" + query).expect(200);
+    }
+
+    private Balance balanceOf(OrderId order) {
+        var found = balances("ids=" + order);
+        return new Balance(
+                found.number("/0/booked"), found.number("/0/unbooked"), found.number("/0/owed"));
+    }
+
+    private record Balance(long booked, long unbooked, long owed) {}
+}
