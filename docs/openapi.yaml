@@ -8893,9 +8893,44 @@ components:
           format: int32
           maximum: 999
           minimum: 1
+        reason:
+          type: string
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
       required:
       - productId
       - quantity
+    BoughtLine:
+      type: object
+      properties:
+        name:
+          type: string
+        nameKo:
+          type: string
+        packSize:
+          type: integer
+          format: int32
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        refunded:
+          type: integer
+          format: int32
+        unitPrice:
+          type: integer
+          format: int64
+      required:
+      - name
+      - productId
+      - quantity
+      - refunded
+      - unitPrice
     Box:
       type: object
       properties:
@@ -12141,6 +12176,13 @@ components:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
+        returnReason:
+          type: string
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
       required:
       - lines
     NewRefund:
@@ -12174,6 +12216,13 @@ components:
           pattern: ^\s*\S
         restock:
           type: boolean
+        returnReason:
+          type: string
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
       required:
       - reason
       - restock
@@ -12487,6 +12536,10 @@ components:
         addressChangedAt:
           type: string
           format: date-time
+        bought:
+          type: array
+          items:
+            $ref: "#/components/schemas/BoughtLine"
         boxId:
           type: string
           format: uuid
@@ -12528,6 +12581,9 @@ components:
         id:
           type: string
           format: uuid
+        keptForBox:
+          type: integer
+          format: int64
         lines:
           type: array
           items:
@@ -14196,6 +14252,9 @@ components:
         amount:
           type: integer
           format: int64
+        delivery:
+          type: integer
+          format: int64
         id:
           type: string
           format: uuid
@@ -15777,6 +15836,13 @@ components:
         quantity:
           type: integer
           format: int32
+        reason:
+          type: string
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
         refundedInAdvance:
           type: boolean
         requestedAt:
@@ -15798,6 +15864,7 @@ components:
       - orderId
       - productId
       - quantity
+      - reason
       - refundedInAdvance
       - requestedAt
       - status
@@ -15817,6 +15884,13 @@ components:
           format: int32
           maximum: 999
           minimum: 1
+        reason:
+          type: string
+          enum:
+          - CHANGED_MIND
+          - DAMAGED
+          - FAULTY
+          - WRONG_WINE
         restock:
           type: boolean
       required:

@@ -36,6 +36,7 @@ export type Refund = Api["RefundView"];
 export type RefundState = Refund["state"];
 export type Quote = Api["Quote"];
 export type Withdrawal = Api["Withdrawal"];
+export type ReturnReason = Withdrawal["reason"];
 export type Withdrawals = Api["Withdrawals"];
 
 export type Campaign = Api["Campaign"];

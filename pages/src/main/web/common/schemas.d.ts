@@ -957,6 +957,16 @@ export interface components {
         Bottles: {
             productId: string;
             quantity: number;
+            reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
+        };
+        BoughtLine: {
+            name: string;
+            nameKo?: string;
+            packSize?: number;
+            productId: string;
+            quantity: number;
+            refunded: number;
+            unitPrice: number;
         };
         Box: {
             apart: components["schemas"]["OrderView"][];
@@ -1893,6 +1903,7 @@ export interface components {
         NewQuote: {
             besideWithdrawals?: boolean;
             lines: components["schemas"]["RequestedLine"][];
+            returnReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewRefund: {
             amount?: number;
@@ -1903,6 +1914,7 @@ export interface components {
             message?: string;
             reason: string;
             restock: boolean;
+            returnReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewReplacement: {
             lines: components["schemas"]["RequestedLine"][];
@@ -1990,6 +2002,7 @@ export interface components {
         };
         OrderView: {
             addressChangedAt?: string;
+            bought?: components["schemas"]["BoughtLine"][];
             boxId?: string;
             cancellationMessage?: string;
             cancellationNote?: string;
@@ -2004,6 +2017,7 @@ export interface components {
             fulfilment?: components["schemas"]["Fulfilment"];
             hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "IN_DOUBT";
             id: string;
+            keptForBox?: number;
             lines: components["schemas"]["LineView"][];
             packedAt?: string;
             paymentDueAt?: string;
@@ -2490,6 +2504,7 @@ export interface components {
         };
         RefundView: {
             amount: number;
+            delivery?: number;
             id: string;
             lines: components["schemas"]["RefundLine"][];
             message?: string;
@@ -2974,6 +2989,7 @@ export interface components {
             orderId: string;
             productId: string;
             quantity: number;
+            reason: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
             refundedInAdvance: boolean;
             requestedAt: string;
             settledAt?: string;
@@ -2983,6 +2999,7 @@ export interface components {
             deduction?: number;
             message?: string;
             quantity?: number;
+            reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
             restock: boolean;
         };
         WithdrawalRefusal: {

@@ -10,7 +10,10 @@ type Answer = { quote?: Quote; problem?: Problem };
  * Asks order-service what the order would cost without some of its bottles. Returns an empty object
  * if `request` is undefined, and while the response has not arrived.
  */
-export function useQuote(order: Order, request: Api["NewQuote"] | undefined): Answer {
+export function useQuote(
+  order: Pick<Order, "id"> & Partial<Order>,
+  request: Api["NewQuote"] | undefined,
+): Answer {
   const key = request && JSON.stringify([order.id, order.total, order.status, request]);
   const [answer, setAnswer] = useState<Answer & { key: string }>();
   useEffect(() => {

@@ -10,4 +10,6 @@ export const addressSlot: {
   Fields: ComponentType;
   /** The offer to add an order to an earlier one, which is loaded in the same way. */
   AddToBox: ComponentType<OrderProps & { isFolded: boolean }>;
-} = { Fields: () => null, AddToBox: () => null };
+  /** What cancelling a paid order refunds, which depends on its box. */
+  CancellationRefund: ComponentType<Pick<OrderProps, "order">>;
+} = { Fields: () => null, AddToBox: () => null, CancellationRefund: () => null };

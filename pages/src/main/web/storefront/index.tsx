@@ -8,6 +8,7 @@ import { isLoggedIn } from "../common/session";
 import { addressSlot } from "./addressSlot";
 import { LaterAddressFields, LaterAddToBox } from "./LaterAddressFields";
 import { LaterPage } from "./LaterPage";
+import { laterPart } from "./laterPart";
 import { Layout } from "./Layout";
 import { NotFoundPage } from "./NotFoundPage";
 import paths from "./paths.json";
@@ -32,6 +33,7 @@ const routes: Route[] = [
 
 addressSlot.Fields = LaterAddressFields;
 addressSlot.AddToBox = LaterAddToBox;
+addressSlot.CancellationRefund = laterPart((later) => later.CancellationRefund);
 
 const page = <Router routes={routes} NotFound={NotFoundPage} />;
 

@@ -55,6 +55,7 @@ export { FacetChoices } from "../common/FacetChoices";
 export { AllocationCard } from "./allocation/AllocationCard";
 export { OpenAllocations } from "./allocation/AllocationsPage";
 export { AddToBox } from "./order/Box";
+export { CancellationRefund } from "./order/CancellationRefund";
 export { Aftermath } from "./release/Aftermath";
 export { Choice, EnterAgain } from "./release/Choice";
 export { InLottery, LotReceipt } from "./release/InLottery";

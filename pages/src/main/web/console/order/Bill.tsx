@@ -1,4 +1,5 @@
 import type { Order, Refund } from "../../common/api";
+import { boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
 import { deadline, money, number } from "../../common/format";
 import { Table } from "../Board";
 import { Section } from "../Section";
@@ -14,19 +15,21 @@ const priced = (amount: number) => (amount > 0 ? money(amount) : "–");
 
 /** The lines of an order with their prices, the total, and what has become of the money. */
 export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
-  const titleOf = useTitles(order.lines);
-  const refunded = refunds.reduce((sum, { amount }) => sum + amount, 0);
+  const lines = boughtLinesOf(order);
+  const counts = order.bought ? [text.unitsBought, text.unitsRefunded] : [text.lineQuantity];
+  const titleOf = useTitles(lines);
+  const refunded = sumOf(refunds, "amount");
   // A refund lowers the total of an order that is still active. An order that has ended keeps its
   // total.
   const isReduced = refunded > 0 && !ENDED.includes(order.status);
   return (
     <Section title={text.bill} span={7} aside={<Payment of={order} />}>
-      {order.lines.length > 0 && (
+      {lines.length > 0 && (
         <Table label={text.bill}>
           <thead>
             <tr>
               <th scope="col">{text.wine}</th>
-              {[text.lineQuantity, text.unitPrice, text.lineAmount].map((title) => (
+              {[...counts, text.unitPrice, text.lineAmount].map((title) => (
                 <th scope="col" class="amount">
                   {title}
                 </th>
@@ -34,38 +37,26 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
             </tr>
           </thead>
           <tbody>
-            {order.lines.map((line) => (
+            {lines.map((line) => (
               <tr key={line.productId}>
                 <td>{titleOf(line) || shortId(line.productId)}</td>
                 <td class="amount">{number(line.quantity)}</td>
+                {order.bought && <td class="amount">{number(line.refunded)}</td>}
                 <td class="amount">{priced(line.unitPrice)}</td>
-                <td class="amount">{priced(line.amount)}</td>
+                <td class="amount">{priced(line.kept?.amount ?? 0)}</td>
               </tr>
             ))}
           </tbody>
         </Table>
       )}
       <dl class="sum bill">
-        {(order.discount > 0 || order.couponCode) && (
+        {!isNothingKept(order) && <Total order={order} isReduced={isReduced} />}
+        {!!order.keptForBox && (
           <div>
-            <dt>
-              {order.couponCode ? text.coupon : text.orderDiscount}{" "}
-              {order.couponCode && <code>{order.couponCode}</code>}
-              {order.couponLapsed && <div class="soft">{text.couponLapsed}</div>}
-            </dt>
-            <dd>{order.discount > 0 ? `−${money(order.discount)}` : "–"}</dd>
+            <dt>{text.keptForBox}</dt>
+            <dd>{money(order.keptForBox)}</dd>
           </div>
         )}
-        {!!order.deliveryCost && (
-          <div>
-            <dt>{text.delivery}</dt>
-            <dd>{money(order.deliveryCost)}</dd>
-          </div>
-        )}
-        <div class="total">
-          <dt>{isReduced ? text.totalAfterRefunds : text.total}</dt>
-          <dd>{money(order.total)}</dd>
-        </div>
         {refunded > 0 && (
           <div class="soft">
             <dt>{text.refundsInAll}</dt>
@@ -76,6 +67,31 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
     </Section>
   );
 }
+
+const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
+  <>
+    {(order.discount > 0 || order.couponCode) && (
+      <div>
+        <dt>
+          {order.couponCode ? text.coupon : text.orderDiscount}{" "}
+          {order.couponCode && <code>{order.couponCode}</code>}
+          {order.couponLapsed && <div class="soft">{text.couponLapsed}</div>}
+        </dt>
+        <dd>{order.discount > 0 ? `−${money(order.discount)}` : "–"}</dd>
+      </div>
+    )}
+    {!!order.deliveryCost && (
+      <div>
+        <dt>{text.delivery}</dt>
+        <dd>{money(order.deliveryCost)}</dd>
+      </div>
+    )}
+    <div class="total">
+      <dt>{isReduced ? text.totalAfterRefunds : text.total}</dt>
+      <dd>{money(order.total)}</dd>
+    </div>
+  </>
+);
 
 /**
  * Shows whether an active order is paid. It shows nothing for an order that has ended, because the

@@ -1,10 +1,11 @@
 import { useState } from "preact/hooks";
-import type { Order, Withdrawal } from "../../common/api";
+import type { Order, ReturnReason, Withdrawal } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
+import { ReturnReasonField } from "../../common/ReturnReasonField";
 import { useQuote } from "../../common/useQuote";
 import { CustomerMessage, Reason } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
@@ -22,6 +23,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   const { fields, lines, isAll, chooseAll, clear } = useUnitFields(order, text.bottlesOf);
   const [typed, setTyped] = useState("");
   const [areOthers, setOthers] = useState(false);
+  const [returnReason, setReturnReason] = useState<ReturnReason | "">("");
   const [done, setDone] = useState("");
   // Counts the refunds. The text fields use the count as their key, which empties them after each
   // refund.
@@ -33,7 +35,11 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   );
   const units =
     lines.length > 0
-      ? { lines, ...(isAnnounced && areOthers && { besideWithdrawals: true }) }
+      ? {
+          lines,
+          ...(returnReason && { returnReason }),
+          ...(isAnnounced && areOthers && { besideWithdrawals: true }),
+        }
       : undefined;
   const { quote, problem } = useQuote(order, units);
   const isEnd = isAll && ["PREPARING", "READY"].includes(order.status);
@@ -58,6 +64,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
     setDone(`${money(sum)}: ${text.refundStates[state]}`);
     clear();
     setTyped("");
+    setReturnReason("");
     setOthers(false);
     setMade(made + 1);
     await reload();
@@ -86,6 +93,18 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
             <span>{text.besideReturn}</span>
           </label>
         </>
+      )}
+      {units && (
+        <ReturnReasonField
+          label={text.whyReturned}
+          hint={text.whyReturnedHint}
+          names={{
+            "": isAnnounced && !areOthers ? text.asCustomerStated : text.shopsDecision,
+            ...text.returnReasons,
+          }}
+          value={returnReason}
+          onChange={setReturnReason}
+        />
       )}
       {units && <RestockChoice />}
       {!isEnd && (

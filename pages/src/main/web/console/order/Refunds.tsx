@@ -25,7 +25,12 @@ export function Refunds({ refunds, reload }: { refunds: Refund[]; reload: () => 
                 <RefundBadge state={refund.state} />
                 {may("payments") && <FailedRefundActions refund={refund} done={reload} />}
               </td>
-              <td>{winesOf(refund)}</td>
+              <td>
+                {winesOf(refund)}
+                {!!refund.delivery && (
+                  <div>{text.deliveryRefunded({ amount: money(refund.delivery) })}</div>
+                )}
+              </td>
               <td>
                 {refund.reason}
                 {[refund.message, refund.settlement].map(

@@ -1,9 +1,13 @@
-import type { Withdrawal } from "../../common/api";
+import { useState } from "preact/hooks";
+import type { ReturnReason, Withdrawal } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
+import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { money } from "../../common/format";
+import { ReturnReasonField } from "../../common/ReturnReasonField";
 import { call } from "../../common/session";
+import { useQuote } from "../../common/useQuote";
 import { CustomerMessage } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
 import { Section } from "../Section";
@@ -53,6 +57,7 @@ export const ReturnState = ({ of: it }: { of: Withdrawal }) => (
     <span class={`badge ${isAwaited(it) ? "warning" : "ended"}`}>
       {it.refundedInAdvance ? text.refundedInAdvance : text.returnStates[it.status]}
     </span>
+    <div class="soft">{text.returnReasons[it.reason]}</div>
     {it.deduction > 0 && <div class="soft">{text.deducted({ amount: money(it.deduction) })}</div>}
   </>
 );
@@ -82,10 +87,19 @@ function StopWaiting({ of: it, done }: Props) {
 
 /** Records that all or some of the announced bottles have come back. */
 function ReceiptButton({ of: it, done }: Props) {
+  const [isOpen, setOpen] = useState(false);
+  const [typed, setTyped] = useState("");
+  const [reason, setReason] = useState(it.reason);
+  const toggle = (opens: boolean) => {
+    setOpen(opens);
+    setTyped(String(it.quantity));
+    setReason(it.reason);
+  };
   const receive = async ({ restock, quantity, deduction, message }: Record<string, string>) => {
     const body = {
       restock: restock === "true",
       ...(quantity && { quantity: Number(quantity) }),
+      ...(reason !== it.reason && { reason }),
       ...(deduction && { deduction: amountOf(deduction) }),
       ...(message && { message }),
     };
@@ -98,6 +112,7 @@ function ReceiptButton({ of: it, done }: Props) {
       label={text.takeBack}
       title={text.takeBackTitle({ count: it.quantity, wine: lineTitleOf(it) })}
       keep={text.keep}
+      onToggle={toggle}
       action={receive}
     >
       <p>{it.refundedInAdvance ? text.notRefundedAgain : text.takeBackDetail}</p>
@@ -109,17 +124,50 @@ function ReceiptButton({ of: it, done }: Props) {
           hint={text.receivedUnitsHint}
           min={1}
           max={it.quantity}
-          defaultValue={String(it.quantity)}
+          value={typed}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
           required
         />
       )}
       <RestockChoice />
       {!it.refundedInAdvance && (
         <>
+          <ReturnReasonField
+            label={text.whyReturned}
+            hint={text.whyReturnedHint}
+            names={text.returnReasons}
+            value={reason}
+            onChange={setReason}
+          />
+          {isOpen && <ReceiptQuote of={it} quantity={Number(typed)} returnReason={reason} />}
           <MoneyField name="deduction" label={text.deduction} hint={text.deductionHint} />
           <CustomerMessage />
         </>
       )}
     </ConfirmButton>
+  );
+}
+
+type QuoteProps = { of: Withdrawal; quantity: number; returnReason: ReturnReason };
+
+/** Shows what receiving these units for this reason would refund. */
+function ReceiptQuote({ of: it, quantity, returnReason }: QuoteProps) {
+  const isValid = Number.isInteger(quantity) && quantity >= 1 && quantity <= it.quantity;
+  const lines = [{ productId: it.productId, quantity }];
+  const { quote, problem } = useQuote(
+    { id: it.orderId },
+    isValid ? { lines, returnReason } : undefined,
+  );
+  const repriced = quote ? quote.discountLost + quote.deliveryCostAdded : 0;
+  return (
+    <div role="status">
+      {quote && (
+        <ul class="preview">
+          <li>{text.beforeDeduction({ amount: money(quote.refund) })}</li>
+          {repriced > 0 && <li>{text.repriced({ amount: money(repriced) })}</li>}
+        </ul>
+      )}
+      <Failure of={problem} />
+    </div>
   );
 }

@@ -1,8 +1,10 @@
+import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import type { Order } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { postOnce } from "../../common/postOnce";
+import { addressSlot } from "../addressSlot";
 import type { OrderProps } from "./OrderProps";
 
 export const isPaid = ({ status }: Order) => status === "PREPARING" || status === "READY";
@@ -18,6 +20,7 @@ export function CancelButton({
   large,
   ...props
 }: OrderProps & { label: string; large?: boolean }) {
+  const [isOpen, setOpen] = useState(false);
   const text = messages.cancel;
   return (
     <ConfirmButton
@@ -25,9 +28,14 @@ export function CancelButton({
       title={text.title}
       keep={text.keep}
       class={large ? "large" : ""}
+      onToggle={setOpen}
       action={() => cancel(props, {})}
     >
-      <p>{isPaid(props.order) ? text.paid : text.unpaid}</p>
+      {isPaid(props.order) ? (
+        isOpen && <addressSlot.CancellationRefund order={props.order} />
+      ) : (
+        <p>{text.unpaid}</p>
+      )}
     </ConfirmButton>
   );
 }

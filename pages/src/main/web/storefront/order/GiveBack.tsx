@@ -1,8 +1,10 @@
+import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { orderTexts } from "../../messages/later";
-import type { Order, OrderLine, Withdrawals } from "../../common/api";
+import type { Order, OrderLine, ReturnReason, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
 import { longDay, money } from "../../common/format";
+import { ReturnReasonField } from "../../common/ReturnReasonField";
 import { call } from "../../common/session";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { orderedTitleOf } from "../../common/wineTexts";
@@ -21,6 +23,8 @@ type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
 /** Offers to return bottles of a line, or shows the status of a return. */
 export function GiveBack({ order, line, of }: Props) {
   const text = orderTexts.withdrawal;
+  const [reason, setReason] = useState<ReturnReason>("CHANGED_MIND");
+  const explain = reason === "CHANGED_MIND" ? text.detail : text.shopsFault;
   const requested = of.data?.withdrawals.filter(
     ({ productId, status }) => productId === line.productId && status === "REQUESTED",
   );
@@ -32,9 +36,10 @@ export function GiveBack({ order, line, of }: Props) {
   const isInTime = !until || now() < Date.parse(until);
   return (
     <>
-      {requested.map(({ id, quantity }) => (
+      {requested.map(({ id, quantity, reason: stated }) => (
         <div class="notice stack" key={id}>
           <p>{text.requested({ count: quantity, pack: line.packSize ?? 1 })}</p>
+          <p class="soft">{text.reasons[stated]}</p>
           <button
             class="link"
             type="button"
@@ -56,14 +61,24 @@ export function GiveBack({ order, line, of }: Props) {
           label={text.button}
           title={text.title({ wine: orderedTitleOf(line) })}
           keep={text.keep}
-          action={async (body) => {
+          returnReason={reason}
+          fields={
+            <ReturnReasonField
+              label={text.why}
+              names={text.reasons}
+              value={reason}
+              onChange={setReason}
+            />
+          }
+          action={async (units) => {
+            const body = { ...units, reason };
             await call("POST", apiPath("/api/orders/{id}/withdrawals", { id: order.id }), { body });
             await of.reload();
           }}
         >
           {({ refund }) => (
             <>
-              <p>{text.detail({ refund: money(refund) })}</p>
+              <p>{explain({ refund: money(refund) })}</p>
               {until && <p>{text.until({ day: longDay(Date.parse(until) - 1) })}</p>}
             </>
           )}

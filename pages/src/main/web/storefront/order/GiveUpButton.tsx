@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
-import { orderTexts } from "../../messages/later";
-import type { Order, OrderLine, Quote } from "../../common/api";
+import { delivery, orderTexts } from "../../messages/later";
+import type { Order, OrderLine, Quote, ReturnReason } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
@@ -19,6 +19,10 @@ type Props = {
   label: string;
   title: string;
   keep: string;
+  /** Why the units are returned. A cancellation has no reason. */
+  returnReason?: ReturnReason;
+  /** Further fields of the dialog. */
+  fields?: ComponentChildren;
   isPossible?: (quote: Quote) => boolean;
   action: (units: { productId: string; quantity: number }) => Promise<unknown>;
   /** Renders an explanation of the consequences, using the amounts in the quote. */
@@ -34,6 +38,8 @@ export function GiveUpButton({
   line,
   max,
   initial,
+  returnReason,
+  fields,
   isPossible,
   action,
   children,
@@ -42,8 +48,11 @@ export function GiveUpButton({
   const [typed, setTyped] = useState<string>();
   const units = { productId: line.productId, quantity: Number(typed) };
   const isValid = Number.isInteger(units.quantity) && units.quantity >= 1 && units.quantity <= max;
-  const { quote, problem } = useQuote(order, isValid ? { lines: [units] } : undefined);
-  const text = orderTexts.shrinking;
+  const { quote, problem } = useQuote(
+    order,
+    isValid ? { lines: [units], returnReason } : undefined,
+  );
+
   return (
     <ConfirmButton
       {...words}
@@ -62,18 +71,28 @@ export function GiveUpButton({
           required
         />
       )}
+      {fields}
       <div class="stack" role="status">
-        {!!quote?.discountLost && (
-          <p class="notice warning">{text.losesCoupon({ discount: money(quote.discountLost) })}</p>
-        )}
-        {!!quote?.deliveryCostAdded && (
-          <p class="notice warning">
-            {text.losesFreeDelivery({ cost: money(quote.deliveryCostAdded) })}
-          </p>
-        )}
+        {quote && <LostTerms order={order} quote={quote} />}
         {quote && children(quote)}
       </div>
       <Failure of={problem} />
     </ConfirmButton>
+  );
+}
+
+/** Warns that the remaining wine would lose its coupon or its free delivery. */
+export function LostTerms({ order, quote }: { order: Order; quote: Quote }) {
+  const text = orderTexts.shrinking;
+  const { losesFreeDelivery } = order.boxId ? delivery.box : text;
+  return (
+    <>
+      {quote.discountLost > 0 && (
+        <p class="notice warning">{text.losesCoupon({ discount: money(quote.discountLost) })}</p>
+      )}
+      {quote.deliveryCostAdded > 0 && (
+        <p class="notice warning">{losesFreeDelivery({ cost: money(quote.deliveryCostAdded) })}</p>
+      )}
+    </>
   );
 }

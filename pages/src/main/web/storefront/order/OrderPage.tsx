@@ -62,7 +62,7 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
         )}
         <Timeline order={order} entries={entries} unfold={unfold} />
       </div>
-      <OrderSummary wines={payment.wines ?? []} order={order} reload={reload} />
+      <OrderSummary wines={payment.wines ?? []} order={order} refunds={refunds} reload={reload} />
     </Page>
   );
 }

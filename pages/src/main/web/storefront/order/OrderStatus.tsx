@@ -139,7 +139,11 @@ function Ended({
       {" "}
       <p>
         {" "}
-        {detail} {isPlain && fill(text.money[moneyOf(entries)], { amount: money(order.total) })}{" "}
+        {detail}{" "}
+        {isPlain &&
+          fill(text.money[moneyOf(entries)], {
+            amount: money(order.total - (order.keptForBox ?? 0)),
+          })}{" "}
         {order.discount > 0 && text.couponBack}
       </p>
       {order.cancellationMessage && <p class="notice">{order.cancellationMessage}</p>}

@@ -3,14 +3,15 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { delivery, orderTexts } from "../../messages/later";
 import { placeIn } from "../../common/address";
-import type { Order, OrderLine, Wine } from "../../common/api";
+import type { Order, Refund, Wine } from "../../common/api";
+import { type BoughtLine, boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { CancelLineButton } from "./CancelLineButton";
-import { unitsOf } from "./facts";
+import { hasEnded, unitsOf } from "./facts";
 import { GiveBack, useWithdrawals } from "./GiveBack";
 import { OrderAgain } from "./OrderAgain";
 import type { OrderProps } from "./OrderProps";
@@ -19,7 +20,12 @@ import { InBox } from "./Box";
 import { ChangeFulfilment } from "./ChangeFulfilment";
 
 /** @param wines those that need not be loaded */
-export function OrderSummary({ order, reload, wines }: OrderProps & { wines: Wine[] }) {
+export function OrderSummary({
+  order,
+  reload,
+  wines,
+  refunds,
+}: OrderProps & { wines: Wine[]; refunds: Refund[] }) {
   const text = orderTexts.order;
   const withdrawals = useWithdrawals(order);
   const isReturnOwed = withdrawals.data?.withdrawals.some((it) => it.refundedInAdvance);
@@ -31,10 +37,12 @@ export function OrderSummary({ order, reload, wines }: OrderProps & { wines: Win
   return (
     <aside class="stack" aria-label={text.summary}>
       <ul class="stack">
-        {order.lines.map((line) => (
+        {boughtLinesOf(order).map((line) => (
           <Line key={line.productId} line={line} wines={wines}>
-            {canCancelLines && <CancelLineButton order={order} reload={reload} line={line} />}
-            <GiveBack order={order} line={line} of={withdrawals} />
+            {line.kept && canCancelLines && (
+              <CancelLineButton order={order} reload={reload} line={line.kept} />
+            )}
+            {line.kept && <GiveBack order={order} line={line.kept} of={withdrawals} />}
           </Line>
         ))}
       </ul>
@@ -45,7 +53,7 @@ export function OrderSummary({ order, reload, wines }: OrderProps & { wines: Win
         </p>
       )}
       {order.couponLapsed && <p class="notice">{text.couponLapsed}</p>}
-      {order.total > 0 && (
+      {order.total > 0 && !isNothingKept(order) && (
         <dl class="sum">
           {order.discount > 0 && (
             <div>
@@ -60,7 +68,7 @@ export function OrderSummary({ order, reload, wines }: OrderProps & { wines: Win
             </div>
           )}
           <div class="total">
-            <dt>{text.total}</dt>
+            <dt>{refunds.length > 0 && !hasEnded(order) ? text.totalLeft : text.total}</dt>
             <dd>{money(order.total)}</dd>
           </div>
           {vatIn(order) > 0 && (
@@ -70,6 +78,10 @@ export function OrderSummary({ order, reload, wines }: OrderProps & { wines: Win
             </div>
           )}
         </dl>
+      )}
+      {refunds.length > 0 && <RefundSums refunds={refunds} />}
+      {!!order.keptForBox && (
+        <p class="notice">{delivery.box.kept({ amount: money(order.keptForBox) })}</p>
       )}
       <Destination order={order} />
       {order.boxId && <InBox key={order.updatedAt} order={order} reload={reload} />}
@@ -148,7 +160,26 @@ function Destination({ order }: { order: Order }) {
   );
 }
 
-type LineProps = { line: OrderLine; wines: Wine[]; children: ComponentChildren };
+function RefundSums({ refunds }: { refunds: Refund[] }) {
+  const text = orderTexts.order;
+  const forDelivery = sumOf(refunds, "delivery");
+  return (
+    <dl class="sum">
+      <div>
+        <dt>{text.refundsInAll}</dt>
+        <dd>{money(sumOf(refunds, "amount"))}</dd>
+      </div>
+      {forDelivery > 0 && (
+        <div class="soft">
+          <dt>{text.deliveryRefunded}</dt>
+          <dd>{amount(forDelivery)}</dd>
+        </div>
+      )}
+    </dl>
+  );
+}
+
+type LineProps = { line: BoughtLine; wines: Wine[]; children: ComponentChildren };
 
 function Line({ line, wines, children }: LineProps) {
   const known = wines.find(({ id }) => id === line.productId);
@@ -172,6 +203,13 @@ function Line({ line, wines, children }: LineProps) {
                 pack: pack ?? 1,
               })}{" "}
         </p>
+        {line.refunded > 0 && (
+          <p>
+            {orderTexts.order.unitsRefunded({
+              units: messages.units({ count: line.refunded, pack: pack ?? 1 }),
+            })}
+          </p>
+        )}
         {line.shownPrice !== undefined && (
           <p class="notice warning">
             {orderTexts.order.priceRose({ before: money(line.shownPrice) })}
@@ -179,7 +217,7 @@ function Line({ line, wines, children }: LineProps) {
         )}
         {children}
       </div>
-      {line.amount > 0 && <span>{amount(line.amount)}</span>}
+      {!!line.kept?.amount && <span>{amount(line.kept.amount)}</span>}
     </li>
   );
 }

@@ -2,6 +2,7 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import type { Order } from "../../common/api";
+import { boughtLinesOf, isNothingKept } from "../../common/bought";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, duration, money } from "../../common/format";
 import { useChanges } from "../../common/live";
@@ -44,10 +45,11 @@ export function OrdersPage() {
 }
 
 function Row({ order }: { order: Order }) {
-  // The order has no lines if all its bottles were returned.
-  const first = order.lines[0];
+  const lines = boughtLinesOf(order);
+  const refunded = bottlesOf({ lines: lines.map((it) => ({ ...it, quantity: it.refunded })) });
+  const first = lines[0];
   const { data: wine } = useLoaded(first && apiPath("/api/products/{id}", { id: first.productId }));
-  const more = order.lines.length - 1;
+  const more = lines.length - 1;
   return (
     <li class="line">
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
@@ -57,13 +59,17 @@ function Row({ order }: { order: Order }) {
           {more > 0 && orderTexts.orders.andMore({ count: more })}
         </a>
         <p class="soft">
-          {day(order.placedAt)}, {messages.bottles({ count: bottlesOf(order) })}
+          {day(order.placedAt)}, {messages.bottles({ count: bottlesOf({ lines }) })}
+          {refunded > 0 &&
+            `, ${orderTexts.order.unitsRefunded({ units: messages.bottles({ count: refunded }) })}`}
         </p>
       </div>
-      <span>{order.total > 0 && money(order.total)}</span>
+      <span>{order.total > 0 && !isNothingKept(order) && money(order.total)}</span>
       <div class="row">
         <Badge order={order} />
-        {first && ["DELIVERED", "COLLECTED"].includes(order.status) && <OrderAgain order={order} />}
+        {order.lines.length > 0 && ["DELIVERED", "COLLECTED"].includes(order.status) && (
+          <OrderAgain order={order} />
+        )}
       </div>
     </li>
   );

@@ -15,7 +15,7 @@ export const hasEnded = ({ status }: Order) =>
 
 export const unitsOf = ({ lines }: Order) => lines.reduce((sum, { quantity }) => sum + quantity, 0);
 
-export const bottlesOf = ({ lines }: Order) =>
+export const bottlesOf = ({ lines }: { lines: { quantity: number; packSize?: number }[] }) =>
   lines.reduce((sum, { quantity, packSize = 1 }) => sum + quantity * packSize, 0);
 
 /** The order's number for customers: the last eight characters of its id. */

@@ -161,6 +161,78 @@ class DeliveryPagesIT {
     }
 
     @Test
+    void the_reason_of_a_return_decides_its_quote_and_staff_can_correct_it(Page page) {
+        shop.deliveries.atCouponMinimum.add("SHIPPING");
+        open(page, "/orders/SHIPPING");
+        var dialog = page.locator("dialog[open]");
+
+        button(page, "Return this wine").click();
+        dialog.locator("input[type=number]").fill("1");
+        assertThat(dialog).containsText("we will refund 200,000 won");
+        dialog.getByLabel("Why are you returning it?").selectOption("DAMAGED");
+        assertThat(dialog).containsText("we will refund 225,000 won");
+        assertThat(dialog).not().containsText("loses its discount");
+        dialog.locator("button.danger").click();
+        assertThat(page.locator("aside div.notice")).containsText("It arrived broken or leaking");
+
+        shop.role = "SUPPORT";
+        shop.console.list("/api/withdrawals").addAll(shop.deliveries.withdrawals);
+        page.navigate(address + "/console/orders/SHIPPING");
+        button(page, "Mark as received").click();
+        assertThat(dialog).containsText("The customer gets 225,000 won");
+        dialog.getByLabel("Why the wine is refunded").selectOption("CHANGED_MIND");
+        assertThat(dialog).containsText("The customer gets 200,000 won");
+        dialog.getByLabel("Do not sell them").check();
+        dialog.locator("button.danger").click();
+
+        assertThat(dialog).hasCount(0);
+        assertThat(shop.console.actions.getLast()).contains("/receipt", "reason=CHANGED_MIND");
+    }
+
+    @Test
+    void an_order_shows_that_six_bottles_were_bought_and_six_refunded(Page page) {
+        var order = shop.orders.get("CANCELLED");
+        var wine = FakeShop.text(FakeShop.list(order, "lines").getFirst(), "productId");
+        order.put(
+                "bought",
+                List.of(
+                        Map.of(
+                                "productId",
+                                wine,
+                                "name",
+                                "Almaviva",
+                                "unitPrice",
+                                39_000,
+                                "quantity",
+                                6,
+                                "refunded",
+                                6)));
+
+        open(page, "/orders/CANCELLED");
+        assertThat(page.locator("aside .line"))
+                .containsText(Pattern.compile("6 bottles at 39,000.*6 bottles refunded"));
+        assertThat(page.locator("aside .total")).hasCount(0);
+        page.navigate(address + "/orders");
+        assertThat(page.getByText("6 bottles, 6 bottles refunded")).isVisible();
+
+        shop.role = "SUPPORT";
+        page.navigate(address + "/console/orders/CANCELLED");
+        assertThat(page.locator("table:has-text('Bought') td"))
+                .hasText(new String[] {"Almaviva", "6", "6", "39,000 won", "–"});
+    }
+
+    @Test
+    void cancelling_an_added_order_first_says_what_the_rest_of_the_box_owes(Page page) {
+        shop.orders.get("PREPARING").put("boxId", FakeShop.UNPAID);
+        open(page, "/orders/PREPARING");
+
+        button(page, "Cancel and get a refund").click();
+
+        assertThat(page.locator("dialog[open]"))
+                .containsText(Pattern.compile("rest of your box.*costs 3,000.*refund 447,000"));
+    }
+
+    @Test
     void a_refunded_order_is_not_on_its_way(Page page) {
         shop.orders.get("SHIPPING").put("refunded", true);
 

@@ -200,7 +200,7 @@ final class FakeDeliveries {
                     withdrawal.putAll(
                             Map.of(
                                     "id",
-                                    "w1",
+                                    request.pathVariable("id"),
                                     "orderId",
                                     request.pathVariable("id"),
                                     "name",
@@ -219,7 +219,9 @@ final class FakeDeliveries {
     }
 
     private Mono<ServerResponse> quote(ServerRequest request) {
-        var order = order(request);
+        // The return in console.json has no order of its own.
+        var order =
+                shop.orders.getOrDefault(request.pathVariable("id"), shop.orders.get("SHIPPING"));
         var line = FakeShop.list(order, "lines").getFirst();
         long discount = number(order, "discount");
         return request.bodyToMono(OBJECT)
@@ -228,9 +230,15 @@ final class FakeDeliveries {
                     long share = discount * units / number(line, "quantity");
                     long lost =
                             atCouponMinimum.contains(request.pathVariable("id"))
+                                            && "CHANGED_MIND"
+                                                    .equals(
+                                                            body.getOrDefault(
+                                                                    "returnReason", "CHANGED_MIND"))
                                     ? discount - share
                                     : 0;
-                    long less = number(line, "unitPrice") * units - share - lost;
+                    // The rest of a box always loses its free delivery.
+                    long delivery = order.containsKey("boxId") ? 3_000 : 0;
+                    long less = number(line, "unitPrice") * units - share - lost - delivery;
                     return json(
                             Map.of(
                                     "refund",
@@ -240,7 +248,7 @@ final class FakeDeliveries {
                                     "discountLost",
                                     lost,
                                     "deliveryCostAdded",
-                                    0,
+                                    delivery,
                                     "shortfall",
                                     0));
                 });
