@@ -8926,7 +8926,6 @@ components:
           type: integer
           format: int64
       required:
-      - name
       - productId
       - quantity
       - refunded

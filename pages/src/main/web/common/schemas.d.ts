@@ -960,7 +960,7 @@ export interface components {
             reason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         BoughtLine: {
-            name: string;
+            name?: string;
             nameKo?: string;
             packSize?: number;
             productId: string;

@@ -236,6 +236,7 @@ final class Samples {
                         new Purchase(
                                 PRICED_LINES,
                                 50_000,
+                                null,
                                 LocalizedText.of("WineMall Seoul", "와인몰 서울"),
                                 LocalizedText.of("1 Sejong-daero, Seoul", "서울시 중구 세종대로 1"),
                                 false,
@@ -250,6 +251,7 @@ final class Samples {
                         new Purchase(
                                 PRICED_LINES,
                                 50_000,
+                                null,
                                 null,
                                 null,
                                 true,
@@ -866,6 +868,7 @@ final class Samples {
                         new Purchase(
                                 PRICED_LINES,
                                 50_000,
+                                null,
                                 LocalizedText.of("WineMall Seoul", "와인몰 서울"),
                                 LocalizedText.of("1 Sejong-daero, Seoul", "서울시 중구 세종대로 1"),
                                 false,

@@ -2,6 +2,7 @@ package com.winemall.notification.content;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.Parcel;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +66,10 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
 
     /// Confirms the receipt of a withdrawal with its content, date and time. Article 11a of
     /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
-    record WithdrawalConfirmed(OrderId orderId, Line line, Instant requestedAt)
+    ///
+    /// @param fault what the customer says is wrong with the wine; absent for a change of mind
+    record WithdrawalConfirmed(
+            OrderId orderId, Line line, Instant requestedAt, @Nullable ReturnReason fault)
             implements FulfilmentMail {}
 
     /// @param refused true if staff have refused it, and false if the customer keeps the wine

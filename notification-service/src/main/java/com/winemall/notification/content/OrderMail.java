@@ -69,7 +69,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         }
 
         public @Nullable Amount deliveryCost() {
-            return delivery(total, subtotal, discount);
+            long cost = total.units() - subtotal.units() + discount.units();
+            return cost > 0 ? new Amount(cost) : null;
         }
     }
 
@@ -124,14 +125,11 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     record OrderPaid(OrderId orderId, int units, Amount total, Instant paidAt, Contract contract)
             implements OrderMail {
 
-        public @Nullable Amount deliveryCost() {
-            return delivery(total, contract.subtotal(), contract.discount());
-        }
-
         public @Nullable OrderId replacedOrder() {
             return contract.replaces();
         }
 
+        /// @param deliveryCost absent if none was charged
         /// @param storeName where the order is collected; absent if it is sent, or staff decide
         /// @param toAddress whether it is sent to the address in the order
         /// @param deliveryAddress absent if there is none, or the mail must not show it
@@ -141,6 +139,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         public record Contract(
                 List<Line> lines,
                 Amount discount,
+                @Nullable Amount deliveryCost,
                 @Nullable LocalizedText storeName,
                 @Nullable LocalizedText storeAddress,
                 boolean toAddress,
@@ -156,10 +155,6 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             public boolean isDiscounted() {
                 return discount.units() > 0;
             }
-
-            Amount subtotal() {
-                return new Amount(lines.stream().mapToLong(line -> line.amount().units()).sum());
-            }
         }
     }
 
@@ -169,6 +164,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// @param kept the wines that the order still has
     /// @param repriced what is not refunded because the rest has lost its coupon or free delivery
     /// @param deduction what staff have chosen not to refund
+    /// @param delivery the part of the amount that is for the delivery
+    /// @param bought the wines that were paid for
     record OrderRefunded(
             OrderId orderId,
             Amount amount,
@@ -177,14 +174,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             List<Line> removed,
             List<Line> kept,
             @Nullable Amount repriced,
-            @Nullable Amount deduction)
+            @Nullable Amount deduction,
+            @Nullable Amount delivery,
+            List<Line> bought)
             implements OrderMail {}
-
-    /// Returns the delivery cost, which is the part of the total that is not for the wines.
-    ///
-    /// @return null if there is no delivery cost
-    private static @Nullable Amount delivery(Amount total, Amount subtotal, Amount discount) {
-        long cost = total.units() - subtotal.units() + discount.units();
-        return cost > 0 ? new Amount(cost) : null;
-    }
 }

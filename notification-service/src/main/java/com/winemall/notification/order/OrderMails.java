@@ -19,6 +19,7 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,9 @@ final class OrderMails {
                                     lines(it.removed()),
                                     lines(it.kept()),
                                     amountIfAny(it.repriced()),
-                                    amountIfAny(it.deduction())));
+                                    amountIfAny(it.deduction()),
+                                    amountIfAny(it.delivery()),
+                                    lines(Objects.requireNonNullElse(it.bought(), List.of()))));
             case OrderEvent.OrderShipped it ->
                     new ToCustomer(
                             it.customerId(),
@@ -106,7 +109,12 @@ final class OrderMails {
                     new ToCustomer(
                             it.customerId(),
                             new FulfilmentMail.WithdrawalConfirmed(
-                                    it.orderId(), line(it.line()), it.requestedAt()));
+                                    it.orderId(),
+                                    line(it.line()),
+                                    it.requestedAt(),
+                                    it.reason() != null && it.reason().isShopsFault()
+                                            ? it.reason()
+                                            : null));
             case OrderEvent.WithdrawalEnded it ->
                     new ToCustomer(
                             it.customerId(),
@@ -268,6 +276,7 @@ final class OrderMails {
         return new OrderMail.OrderPaid.Contract(
                 lines(purchase.lines()),
                 new Amount(purchase.discount()),
+                amountIfAny(purchase.deliveryCost()),
                 purchase.storeName(),
                 purchase.storeAddress(),
                 purchase.toAddress(),

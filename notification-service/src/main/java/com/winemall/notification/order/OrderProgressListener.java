@@ -101,9 +101,12 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                 events.stream()
                         .flatMap(OrderProgressListener::settled)
                         .collect(Collectors.toSet()));
-        // After a reduction, the reminder would state the old amount.
+        // After a reduction or in a box, the reminder would state the old amount.
         mails.settleReminders(
-                only(OrderEvent.OrderReduced.class, events).stream()
+                events.stream()
+                        .filter(it ->
+                                it instanceof OrderEvent.OrderReduced
+                                        || it instanceof OrderEvent.OrderAddedToBox)
                         .map(it -> it.orderId().toString())
                         .collect(Collectors.toSet()));
     }

@@ -9,6 +9,7 @@ import com.samskivert.mustache.Template;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.template.MailTexts.MailPreview;
@@ -49,7 +50,8 @@ final class MailTemplates {
     MailTemplates(Language language, ZoneId zone, ShopCurrency currency) {
         this.language = language;
         var formatter = new ValueFormatter(language, zone, currency);
-        formatter.requireSentences(Stream.of(CancelReason.class, CouponProblem.class));
+        formatter.requireSentences(
+                Stream.of(CancelReason.class, CouponProblem.class, ReturnReason.class));
         var compiler =
                 Mustache.compiler()
                         .withFormatter(formatter)

@@ -64,6 +64,7 @@ class MailRetentionIT {
                         new Amount(0),
                         null,
                         null,
+                        null,
                         true,
                         "terms-1",
                         "Sejong-daero",

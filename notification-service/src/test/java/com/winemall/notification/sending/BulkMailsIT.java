@@ -128,7 +128,16 @@ class BulkMailsIT {
         var customer = unconfirmed("jane@example.com");
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        List.of(), new Amount(0), null, null, true, null, "Own Words 1", null, 7);
+                        List.of(),
+                        new Amount(0),
+                        null,
+                        null,
+                        null,
+                        true,
+                        null,
+                        "Own Words 1",
+                        null,
+                        7);
         var paid =
                 new OrderMail.OrderPaid(SomeMails.ORDER, 1, new Amount(1), SomeMails.DUE, contract);
         var moved = new FulfilmentMail.AddressChanged(SomeMails.ORDER, false, "Own Words 2");

@@ -15,6 +15,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.notification.content.AccountMail;
@@ -70,7 +71,7 @@ class MustacheEmailWriterTest {
         var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
                 new FulfilmentMail.WithdrawalConfirmed(
-                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"));
+                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null);
         var refused = new FulfilmentMail.WithdrawalEnded(ORDER, line, true, "It was opened.");
         var kept = new FulfilmentMail.WithdrawalEnded(ORDER, line, false, null);
 
@@ -468,10 +469,28 @@ class MustacheEmailWriterTest {
                         new Amount(170_000),
                         DUE,
                         new OrderMail.OrderPaid.Contract(
-                                List.of(), new Amount(0), null, null, false, null, null, null, 7));
+                                List.of(),
+                                new Amount(0),
+                                null,
+                                null,
+                                null,
+                                false,
+                                null,
+                                null,
+                                null,
+                                7));
         var refunded =
                 new OrderMail.OrderRefunded(
-                        ORDER, new Amount(170_000), null, null, List.of(), List.of(), null, null);
+                        ORDER,
+                        new Amount(170_000),
+                        null,
+                        null,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        List.of());
         var shipped =
                 new FulfilmentMail.OrderShipped(
                         ORDER,
@@ -501,7 +520,9 @@ class MustacheEmailWriterTest {
                         List.of(),
                         List.of(),
                         null,
-                        null);
+                        null,
+                        null,
+                        List.of());
 
         assertThat(write(settled, JANE).text())
                 .contains("Refund method: Bank transfer")
@@ -549,6 +570,7 @@ class MustacheEmailWriterTest {
                 new OrderMail.OrderPaid.Contract(
                         ACCEPTED.lines(),
                         new Amount(100_000),
+                        null,
                         store,
                         address,
                         false,
@@ -597,6 +619,7 @@ class MustacheEmailWriterTest {
                 new OrderMail.OrderPaid.Contract(
                         ACCEPTED.lines(),
                         ACCEPTED.discount(),
+                        new Amount(3_000),
                         null,
                         null,
                         true,
@@ -882,9 +905,11 @@ class MustacheEmailWriterTest {
                         new FulfilmentMail.OrderShipped(
                                 ORDER, "CJ", false, List.of(new Parcel("1", null)), lines),
                         new OrderMail.OrderRefunded(
-                                ORDER, price, null, null, lines, List.of(), null, null),
+                                ORDER, price, null, null, lines, List.of(), null, null, null,
+                                List.of()),
                         new OrderMail.OrderRefunded(
-                                ORDER, price, null, null, List.of(), lines, null, null),
+                                ORDER, price, null, null, List.of(), lines, null, null, null,
+                                List.of()),
                         new StaffMail.NewOrder(ORDER, price, lines, null, true),
                         new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
                         new NoticeMail.Restock(WINE, title, 3),
@@ -927,7 +952,9 @@ class MustacheEmailWriterTest {
                         List.of(),
                         List.of(),
                         new Amount(3_000),
-                        new Amount(5_000));
+                        new Amount(5_000),
+                        null,
+                        List.of());
 
         assertThat(write(refunded, JANE).text())
                 .contains("refunded ₩3,000 less", "deducted ₩5,000");
@@ -938,11 +965,52 @@ class MustacheEmailWriterTest {
     }
 
     @Test
+    void the_shop_pays_the_way_back_only_for_its_own_fault() {
+        var line = ACCEPTED.lines().getFirst();
+        var leaking =
+                new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, ReturnReason.DAMAGED);
+        var unwanted = new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, null);
+
+        assertThat(write(leaking, JANE).text())
+                .contains("Reason: The wine arrived broken or leaking.", "at our expense")
+                .doesNotContain("unopened");
+        assertThat(write(leaking, HANEUL).text()).contains("사유: 파손 또는 누수", "저희가 부담");
+        assertThat(write(unwanted, JANE).text())
+                .contains("at your own expense")
+                .doesNotContain("Reason");
+    }
+
+    @Test
+    void a_refund_names_its_part_for_the_delivery_and_what_was_bought() {
+        var delivery = new Amount(3_000);
+        var refunded =
+                new OrderMail.OrderRefunded(
+                        ORDER,
+                        delivery,
+                        null,
+                        null,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        delivery,
+                        ACCEPTED.lines());
+
+        assertThat(write(refunded, JANE).text())
+                .contains(
+                        "Of which for delivery: ₩3,000",
+                        "originally bought",
+                        "12 × Riesling Kabinett");
+        assertThat(write(refunded, HANEUL).text()).contains("그중 배송비: 3,000원", "처음 구매하신 와인");
+    }
+
+    @Test
     void a_replacement_is_not_announced_as_a_payment() {
         var contract =
                 new OrderMail.OrderPaid.Contract(
                         ACCEPTED.lines(),
                         ACCEPTED.subtotal(),
+                        null,
                         null,
                         null,
                         true,

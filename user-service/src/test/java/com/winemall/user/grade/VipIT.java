@@ -197,6 +197,7 @@ class VipIT {
                         0,
                         null,
                         null,
+                        null,
                         true,
                         null,
                         null,
@@ -434,6 +435,6 @@ class VipIT {
                         LocalizedText.of("Margaux"),
                         total / units,
                         units);
-        return new Purchase(List.of(line), 0, null, null, false, null, null, null, 7);
+        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7);
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// What a customer bought and how it reaches them, for the contract that they get by mail.
 ///
 /// @param discount in minor units, on all lines together
+/// @param deliveryCost in minor units, as it was charged; absent if none was
 /// @param storeName where it is collected; absent if it is sent, or staff decide
 /// @param toAddress whether it is sent to the address in the order
 /// @param termsVersion of the merchant's terms that the customer was shown
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record Purchase(
         List<PricedLine> lines,
         long discount,
+        @Nullable Long deliveryCost,
         @Nullable LocalizedText storeName,
         @Nullable LocalizedText storeAddress,
         boolean toAddress,

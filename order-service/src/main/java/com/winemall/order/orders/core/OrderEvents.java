@@ -106,6 +106,7 @@ final class OrderEvents {
                 new Purchase(
                         priced(order.linesLeft()),
                         order.bill().discount(),
+                        ifPositive(order.bill().deliveryCost()),
                         store == null ? null : store.name(),
                         store == null ? null : store.address(),
                         wanted != null && wanted.type() == Fulfilment.Type.DELIVERY,
@@ -180,7 +181,7 @@ final class OrderEvents {
                 order.basis().hasRefundedUnits() ? priced(order.linesBought()) : null);
     }
 
-    private static @Nullable Long ifPositive(long amount) {
+    static @Nullable Long ifPositive(long amount) {
         return amount > 0 ? amount : null;
     }
 

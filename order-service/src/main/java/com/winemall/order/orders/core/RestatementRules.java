@@ -61,6 +61,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
                 new Purchase(
                         lines,
                         bill.discount(),
+                        OrderEvents.ifPositive(bill.deliveryCost()),
                         present.storeName(),
                         present.storeAddress(),
                         present.toAddress(),

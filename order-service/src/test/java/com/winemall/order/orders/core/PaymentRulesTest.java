@@ -65,6 +65,7 @@ class PaymentRulesTest {
                 new Purchase(
                         completed(2, 0, 0).lines(),
                         1_000,
+                        null,
                         SEOUL,
                         SEOUL,
                         false,
