@@ -5,12 +5,14 @@ import static com.winemall.order.Concurrently.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -93,6 +95,39 @@ class SettingsIT {
         assertThat(change.text("/content/0/changedBy")).isEqualTo(shop.admin.id().toString());
         assertThat(change.number("/content/0/before/cost")).isEqualTo(3_000);
         assertThat(change.number("/content/0/after/cost")).isEqualTo(4_500);
+    }
+
+    @Test
+    void free_delivery_is_reached_and_lost_by_a_box_as_a_whole() {
+        save("delivery", "{\"offered\":true,\"cost\":3000,\"freeFrom\":100000,\"countries\":[]}")
+                .expect(200);
+        var first =
+                shop.pay(
+                        shop.accept(
+                                shop.order(",\"fulfilment\":" + TO_ADDRESS).orderId(), 0, 3_000));
+        var added = shop.accept(shop.placed(), 0, 0);
+        shop.customer
+                .put("/api/orders/" + added + "/box", "{\"orderId\":\"%s\"}".formatted(first))
+                .expect(200);
+
+        shop.pay(added);
+        assertThat(shop.saga.await(first, OrderRefunded.class))
+                .extracting(OrderRefunded::amount, OrderRefunded::delivery)
+                .containsExactly(3_000L, 3_000L);
+
+        shop.customer.post(added, "cancellation", "{}").expect(202);
+        shop.saga.cancel(added, CancelReason.CUSTOMER_REQUEST);
+        assertThat(shop.saga.await(added, OrderRefunded.class).amount()).isEqualTo(77_000);
+        assertThat(shop.get(added).number("keptForBox")).isEqualTo(3_000);
+        assertThat(shop.brokenChecks()).isEmpty();
+
+        shop.customer.post(first, "cancellation", "{}").expect(202);
+        shop.saga.cancel(first, CancelReason.CUSTOMER_REQUEST);
+        assertThat(shop.saga.await(2, first, OrderRefunded.class).getLast().amount())
+                .isEqualTo(80_000);
+        assertThat(shop.saga.await(2, added, OrderRefunded.class).getLast().amount())
+                .isEqualTo(3_000);
+        assertThat(shop.brokenChecks()).isEmpty();
     }
 
     @Test

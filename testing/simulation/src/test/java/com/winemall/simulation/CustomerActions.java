@@ -9,14 +9,9 @@ import static com.winemall.order.orders.core.OrderStatus.SHIPPING;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.ReturnReason;
-import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.ExtensionRules;
-import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.FulfilmentRules;
-import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
@@ -51,6 +46,7 @@ final class CustomerActions {
                             in(NOTPAYED),
                             CustomerActions::askForTime),
                     withAccount("add to a box", 40, in(NOTPAYED), CustomerActions::addToBox),
+                    withAccount("buy more for a box", 8, in(PREPARING), CustomerActions::buyMore),
                     withAccount(
                             "change the address", 1, in(PREPARING), CustomerActions::changeAddress),
                     withAccount(
@@ -110,47 +106,44 @@ final class CustomerActions {
             return;
         }
         var shop = turn.shop();
-        var bottles = Bottles.NONE;
-        for (int lines = turn.between(1, 3); lines > 0; lines--) {
-            bottles = bottles.with(turn.oneOf(List.of(Wine.values())), turn.between(1, 3));
-        }
         var wanted = turn.oneOf(List.of(Coupon.values()));
+        var bottles =
+                wanted.minimum > 0 && turn.chance(50)
+                        ? justEnough(turn, wanted.minimum)
+                        : turn.chance(25) ? aFewBottles(turn) : anyBottles(turn);
         var coupon = wanted.on(bottles) > 0 ? wanted : Coupon.NONE;
         var staff =
                 turn.chance(20) ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF) : null;
-        var way = turn.chance(65) ? SimulatedShop.DELIVERY : SimulatedShop.PICKUP;
-        var order =
-                Order.placed(
-                        shop.newOrderId(),
-                        customer.id(),
-                        bottles.lines().stream()
-                                .map(it -> LineItem.ordered(it.productId(), it.quantity(), null))
-                                .toList(),
-                        WhenOutOfStock.CANCEL,
-                        new Checkout(
-                                coupon == Coupon.NONE ? null : shop.issue(coupon, customer),
-                                null,
-                                null,
-                                staff),
-                        way,
-                        shop.orders.times(),
-                        shop.now());
-        shop.run(shop.orders.place(order));
-        var notes = shop.notesOf(order.id());
-        notes.coupon = coupon;
+        var place = turn.oneOf(List.of(Place.values()));
+        var notes = shop.order(customer, bottles, coupon, place, staff);
         turn.tell(
                 "%s orders %s%s, for %s and with %s. This is %s, and it costs %,d.",
                 customer,
                 bottles,
                 staff == null ? "" : " by phone",
-                wordFor(way),
+                place,
                 coupon,
                 notes,
-                shop.orders.get(order.id()).total());
+                shop.orders.get(notes.id).total());
     }
 
-    private static String wordFor(Fulfilment way) {
-        return way.type() == Fulfilment.Type.PICKUP ? "pick-up" : "delivery";
+    private static Bottles anyBottles(Turn turn) {
+        var bottles = Bottles.NONE;
+        for (int lines = turn.between(1, 3); lines > 0; lines--) {
+            bottles = bottles.with(turn.oneOf(List.of(Wine.values())), turn.between(1, 3));
+        }
+        return bottles;
+    }
+
+    /// Chooses bottles of which each is needed to reach a minimum.
+    private static Bottles justEnough(Turn turn, long minimum) {
+        var wine = turn.oneOf(List.of(Wine.RIOJA, Wine.BAROLO));
+        return Bottles.of(wine, (int) Math.ceilDiv(minimum, wine.price));
+    }
+
+    /// Chooses too little for a free delivery.
+    private static Bottles aFewBottles(Turn turn) {
+        return Bottles.of(turn.oneOf(List.of(Wine.RIESLING, Wine.RIOJA)), turn.between(1, 4));
     }
 
     private static void enter(Turn turn) {
@@ -239,10 +232,10 @@ final class CustomerActions {
     }
 
     private static void choose(Turn turn) {
-        var way = turn.chance(65) ? SimulatedShop.DELIVERY : SimulatedShop.PICKUP;
-        if (turn.change(it -> it.fulfilment().choose(way))
+        var place = turn.oneOf(List.of(Place.values()));
+        if (turn.change(it -> it.fulfilment().choose(place.way))
                 instanceof FulfilmentRules.Outcome.Done) {
-            turn.tell("%s chooses %s for %s.", turn.notes().customer, wordFor(way), turn.notes());
+            turn.tell("%s chooses %s for %s.", turn.notes().customer, place, turn.notes());
         }
     }
 
@@ -258,11 +251,29 @@ final class CustomerActions {
         if (paid.isEmpty() || turn.order().handover().isAddedToBox()) {
             return;
         }
-        var first = turn.oneOf(paid);
+        addToBox(turn, turn.oneOf(paid));
+    }
+
+    private static void addToBox(Turn turn, OrderNotes first) {
+        var shop = turn.shop();
+        var notes = turn.notes();
         shop.run(shop.orders.addToBox(notes.id, first.id));
         if (turn.order().handover().isAddedToBox()) {
             turn.tell("%s adds %s to the box of %s.", notes.customer, notes, first);
         }
+    }
+
+    /// Orders, adds and pays in one step, because boxes of several paid orders are rare otherwise.
+    private static void buyMore(Turn turn) {
+        var shop = turn.shop();
+        var place = Place.of(turn.order());
+        if (!shop.isOpen() || place == Place.STORE) {
+            return;
+        }
+        var more = shop.order(turn.notes().customer, aFewBottles(turn), Coupon.NONE, place, null);
+        turn.tell("%s orders %s, for %s. This is %s.", more.customer, more.ordered, place, more);
+        addToBox(turn.about(more), turn.notes());
+        pay(turn.about(more));
     }
 
     private static void askForTime(Turn turn) {
@@ -273,10 +284,13 @@ final class CustomerActions {
     }
 
     private static void changeAddress(Turn turn) {
-        var wanted = SimulatedShop.DELIVERY.withNote("Ring " + turn.between(2, 9) + " times");
+        var place = turn.oneOf(List.of(Place.SEOUL, Place.JEJU));
+        var wanted = place.way.withNote("Ring " + turn.between(2, 9) + " times");
         if (turn.change(it -> it.box().changeAddress(wanted, false))
                 instanceof FulfilmentRules.Outcome.Done) {
-            turn.tell("%s changes the address of %s.", turn.notes().customer, turn.notes());
+            turn.tell(
+                    "%s changes the address of %s, for %s.",
+                    turn.notes().customer, turn.notes(), place);
         }
     }
 
@@ -286,13 +300,12 @@ final class CustomerActions {
         if (bottles.isEmpty() || turn.order().status().isEnded()) {
             return;
         }
-        long costBefore = turn.laws().cost(notes);
+
         var outcome = turn.change(it -> it.reductions().cancel(bottles.lines(), BY_CUSTOMER));
         if (outcome instanceof ReduceOrder.Outcome.Reduced || turn.order().status().isEnded()) {
             turn.tell("%s cancels %s of %s.", notes.customer, bottles, notes);
             notes.remove(bottles, true);
             notes.announced = notes.announced.minus(bottles.among(notes.announced));
-            turn.laws().customerGaveUpBottles(notes, costBefore);
         }
     }
 
@@ -304,15 +317,16 @@ final class CustomerActions {
         }
         var bottles = turn.someOfOneWine(atHome);
         var line = bottles.lines().getFirst();
+        var wine = bottles.wines().getFirst();
+        var reason = notes.announced.count(wine) > 0 ? notes.reasons.get(wine) : turn.aReason();
         var outcome =
-                turn.change(it ->
-                        it.withdrawals()
-                                .request(
-                                        line.productId(),
-                                        line.quantity(),
-                                        ReturnReason.CHANGED_MIND));
+                turn.change(
+                        it -> it.withdrawals().request(line.productId(), line.quantity(), reason));
         if (outcome instanceof WithdrawalRules.Outcome.Done) {
-            turn.tell("%s announces the return of %s of %s.", notes.customer, bottles, notes);
+            turn.tell(
+                    "%s announces the return of %s of %s, as %s.",
+                    notes.customer, bottles, notes, reason);
+            notes.reasons.put(wine, reason);
             notes.announced = notes.announced.plus(bottles);
         } else if (turn.order().status().hasLeft() && turn.order().replaces() == null) {
             turn.tell(

@@ -1,16 +1,22 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.Owed;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.Refund;
+import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.sales.core.SaleKind;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 
 /// What a merchant expects of the shop, whatever customers and staff do. The laws compare the
 /// [OrderNotes] with what can be seen from outside: the bottles in the cellar and in parcels, the
@@ -25,8 +31,11 @@ final class MerchantLaws {
             "A customer never pays more for what the shop has done.";
     private static final String MONEY_BACK =
             "All of the money is back exactly when all of the goods are.";
-    private static final String WORTH =
-            "A bottle that the shop takes back is worth what was paid for it.";
+    private static final String SHOPS_FAULT =
+            "The shop's fault never makes the remaining bottles dearer.";
+    private static final String SAME =
+            "Two histories that leave the same goods, for the same reasons, cost the same and have the same VAT.";
+    private static final String MAILED = "Every amount in a mail is one that was booked.";
     private static final String DEADLINES =
             "No deadline takes something from a customer who could not act.";
 
@@ -41,6 +50,9 @@ final class MerchantLaws {
 
     private final SimulatedShop shop;
 
+    /// The states of boxes whose price was checked.
+    private final Set<List<?>> checked = new HashSet<>();
+
     /// For how long customers could take their shares of the allocation.
     private Duration timeToTakeShares = Duration.ZERO;
 
@@ -50,12 +62,16 @@ final class MerchantLaws {
 
     /// Checks the laws that hold at all times.
     void check() {
+        shop.unreadMails.forEach(this::itsAmountsWereBooked);
+        shop.unreadMails.clear();
         for (var notes : shop.notes()) {
             eachBottleIsRefundedOnce(notes);
-            nobodyIsOvercharged(notes);
+            thePriceIsRight(notes);
             eachBoxIsPaidFor(notes);
             theMoneyFollowsTheGoods(notes);
             nothingIsRefundedInDoubt(notes);
+
+            anEarnedCouponStaysUsed(notes);
         }
         eachBottleIsRestockedOnce();
         checkDeadlines();
@@ -146,28 +162,69 @@ final class MerchantLaws {
 
     // 2. A customer never pays less by ordering more and cancelling.
 
-    /// Is called when a customer has cancelled bottles, or was refunded for giving some back. What
-    /// the shop has taken out of the order still counts as ordered.
-    void customerGaveUpBottles(OrderNotes notes, long costBefore) {
-        if (notes.kept.isEmpty() || order(notes).replaces() != null) {
-            return;
+    private void thePriceIsRight(OrderNotes notes) {
+        var order = order(notes);
+        if (order.replaces() != null) {
+            requirePrice(notes, notes.kept, shop.cost(notes), 0, 0);
+        } else if (order.status() == OrderStatus.NOTPAYED) {
+            var box = paidBoxOf(notes);
+            var goods = Goods.of(notes, order);
+            long delivery = Math.max(0, box.with(goods).delivery() - box.delivery());
+            requirePrice(
+                    notes,
+                    goods,
+                    order.total(),
+                    goods.price() + (isDeliveryOnTheShop(box) ? 0 : delivery),
+                    goods.price() + delivery);
+        } else if (notes.bought != null && !order.handover().isAddedToBox()) {
+            var box = paidBoxOf(notes);
+            long cost = box.sum(shop::cost);
+            if (box.sum(this::chargedBack) == 0 && checked.add(List.of(box, cost, isBooked(box)))) {
+                var charged =
+                        isDeliveryOnTheShop(box) ? new BoxOfGoods(Place.STORE, box.orders()) : box;
+                requirePrice(
+                        notes,
+                        box,
+                        cost,
+                        charged.lowestPrice() - box.sum(it -> it.goodwill),
+                        box.price() + box.sum(this::deductions));
+                itsTwinCostsTheSame(box);
+                theAuditFindsNothing(notes, box);
+            }
         }
-        var wanted = notes.kept.plus(notes.takenOutByShop);
-        long ifOrderedSo =
-                notes.kept.listPrice() - notes.coupon.on(wanted) + delivery(notes, wanted);
-        // A shop does not ask a customer who has paid for more money.
-        long least =
-                Math.min(
-                        ifOrderedSo - notes.goodwill,
-                        isPaid(order(notes)) ? costBefore : Long.MAX_VALUE);
+    }
+
+    private static void requirePrice(
+            OrderNotes notes, Object goods, long cost, long least, long most) {
         require(
-                cost(notes) >= least - ROUNDING,
+                cost >= least - ROUNDING,
                 NO_CHEAPER,
                 "%s pays %,d for %s. Ordering only that costs %,d.",
                 notes.customer,
-                cost(notes),
-                notes.kept,
-                ifOrderedSo);
+                cost,
+                goods,
+                least);
+        require(
+                cost <= most + ROUNDING,
+                NO_DEARER,
+                "%s pays %,d for %s, and has agreed to %,d.",
+                notes.customer,
+                cost,
+                goods,
+                most);
+    }
+
+    /// Returns whether the shop has failed to supply an order that paid for the delivery of others.
+    /// It refunds that order in full, and asks the others for no second payment.
+    private boolean isDeliveryOnTheShop(BoxOfGoods box) {
+        return box.orders().stream()
+                .filter(it -> it.kept().isEmpty() && !it.missing().isEmpty())
+                .map(it -> order(it.notes()))
+                .anyMatch(it ->
+                        it.id().equals(it.handover().boxId())
+                                || (it.handover().isAddedToBox()
+                                        && it.status().isEnded()
+                                        && it.bill().deliveryCost() > 0));
     }
 
     private void eachBoxIsPaidFor(OrderNotes notes) {
@@ -181,45 +238,6 @@ final class MerchantLaws {
                 "%s has cancelled the order that paid for the delivery of %s.",
                 notes.customer,
                 notes);
-    }
-
-    private void nobodyIsOvercharged(OrderNotes notes) {
-        if (order(notes).status().isEnded()) {
-            return;
-        }
-        var wanted = notes.kept.plus(notes.takenOutByShop);
-        long wines =
-                notes.coupon.on(wanted) > 0
-                        ? agreedPrice(notes, notes.kept)
-                        : notes.kept.listPrice();
-        long most =
-                order(notes).replaces() == null
-                        ? wines + delivery(notes, wanted) + notes.deductions
-                        : 0;
-        require(
-                cost(notes) <= most + ROUNDING,
-                NO_DEARER,
-                "%s pays %,d for %s, and has agreed to %,d.",
-                notes.customer,
-                cost(notes),
-                notes.kept,
-                most);
-    }
-
-    private long delivery(OrderNotes notes, Bottles wanted) {
-        var way = order(notes).fulfilment();
-        boolean isSent = way != null && way.type() == Fulfilment.Type.DELIVERY;
-        return isSent
-                        && !order(notes).handover().isAddedToBox()
-                        && wanted.listPrice() < SimulatedShop.DELIVERY_FREE_FROM
-                ? SimulatedShop.DELIVERY_COST
-                : 0;
-    }
-
-    /// Returns the price of some of the ordered bottles, less their part of the coupon.
-    private static long agreedPrice(OrderNotes notes, Bottles bottles) {
-        return bottles.listPrice()
-                - notes.coupon.on(notes.ordered) * bottles.listPrice() / notes.ordered.listPrice();
     }
 
     // 3. After any sequence of refunds, all of the money is back exactly when all of the goods are.
@@ -236,17 +254,22 @@ final class MerchantLaws {
                 notes,
                 back);
         if (notes.kept.isEmpty() || order(notes).status().isEnded()) {
+            // The rest of its box may still need the delivery that this order has paid.
+            long forBox = paidBoxOf(notes).delivery();
             require(
                     isDisputed(notes)
                             || notes.refundedWhenNamed != null
-                            || back >= paid - notes.deductions,
+                            || back >= paid - notes.deductions - forBox,
                     MONEY_BACK,
                     "%s keeps nothing of %s, and has got only %,d of %,d back.",
                     notes.customer,
                     notes,
                     back,
                     paid);
-        } else if (paid > 0 && notes.goodwill == 0 && chargedBack(notes) == 0) {
+        } else if (paid > 0
+                && notes.agreedPrice(notes.kept) > 0
+                && notes.goodwill == 0
+                && chargedBack(notes) == 0) {
             require(
                     back < paid,
                     MONEY_BACK,
@@ -255,26 +278,6 @@ final class MerchantLaws {
                     notes.kept,
                     notes);
         }
-    }
-
-    /// Is called when the shop has cancelled or refunded bottles at their own price.
-    void shopTookOutBottles(OrderNotes notes, Bottles bottles, long costBefore) {
-        if (order(notes).status().isEnded() || order(notes).replaces() != null) {
-            return;
-        }
-        long worth =
-                agreedPrice(notes, bottles)
-                        - bottles.wines().stream()
-                                .mapToLong(it -> notes.goodwillFor.getOrDefault(it, 0L))
-                                .sum();
-        require(
-                costBefore - cost(notes) >= worth - ROUNDING,
-                WORTH,
-                "%s gets %,d for %s, and has paid %,d for that.",
-                notes.customer,
-                costBefore - cost(notes),
-                bottles,
-                worth);
     }
 
     // 4. No deadline takes something from a customer who could not act.
@@ -369,15 +372,189 @@ final class MerchantLaws {
                 notes);
     }
 
+    // 6. Two histories that leave the customer with the same goods, for the same reasons, cost the
+    // same and have the same VAT.
+
+    /// Gifts of the shop do not follow from the goods, so a box with one has no twin.
+    private void itsTwinCostsTheSame(BoxOfGoods box) {
+        var first = box.orders().getFirst();
+        boolean hasOnlyOneWay =
+                box.orders().size() == 1 && first.kept().equals(first.notes().ordered);
+        if (hasOnlyOneWay
+                || box.sum(it -> it.goodwill) > 0
+                || isDeliveryOnTheShop(box)
+                || !isBooked(box)) {
+            return;
+        }
+        var twin = new TwinHistory(box);
+        long deductions = box.sum(this::deductions);
+        long cost = box.sum(shop::cost) - deductions;
+        require(
+                cost == twin.cost(),
+                SAME,
+                "The customer pays %,d for %s, and %,d in another history.",
+                cost,
+                box,
+                twin.cost());
+        // Each order is rounded by itself, and another order of the box may bear the delivery.
+        long vat = box.sum(shop::vat);
+        require(
+                deductions > 0 || Math.abs(vat - twin.vat()) < box.orders().size(),
+                SAME,
+                "The books have VAT of %,d in the %,d for %s, and of %,d in another history.",
+                vat,
+                cost,
+                box,
+                twin.vat());
+    }
+
+    private void theAuditFindsNothing(OrderNotes first, BoxOfGoods box) {
+        var owed = Owed.of(shop.boxOf(first).stream().map(this::order).toList());
+        for (var goods : box.orders()) {
+            var notes = goods.notes();
+            var due = owed.get(notes.id);
+            require(
+                    due.amount() == shop.cost(notes)
+                            && (!isBooked(box) || due.vat() == shop.vat(notes)),
+                    SAME,
+                    "The audit expects %,d with VAT of %,d for %s, and finds %,d and %,d.",
+                    due.amount(),
+                    due.vat(),
+                    notes,
+                    shop.cost(notes),
+                    shop.vat(notes));
+        }
+    }
+
+    private boolean isBooked(BoxOfGoods box) {
+        return box.orders().stream()
+                .flatMap(it -> shop.orders.refundsOf(it.notes().id).stream())
+                .allMatch(it -> it.state().isPaid());
+    }
+
+    // 7. The shop's fault never makes the remaining bottles dearer.
+
+    /// Is called when bottles have left an order through the fault of the shop. An amount that was
+    /// refunded before stays with the remaining bottles, as far as those cost anything.
+    void shopTookOutBottles(OrderNotes notes, Bottles bottles, long costBefore) {
+        if (order(notes).status().isEnded() || order(notes).replaces() != null) {
+            return;
+        }
+        long worth = notes.agreedPrice(bottles);
+        for (var wine : bottles.wines()) {
+            long remaining = notes.agreedPrice(Bottles.of(wine, notes.kept.count(wine)));
+            worth -= Math.max(0, notes.goodwillFor.getOrDefault(wine, 0L) - remaining);
+        }
+        long back = costBefore - costOfBox(notes);
+        require(
+                back >= worth - ROUNDING,
+                SHOPS_FAULT,
+                "%s gets %,d for %s, and has paid %,d for that.",
+                notes.customer,
+                back,
+                bottles,
+                worth);
+    }
+
+    private void anEarnedCouponStaysUsed(OrderNotes notes) {
+        require(
+                order(notes).status().isEnded()
+                        || notes.kept.isEmpty()
+                        || notes.coupon.on(notes.wanted()) == 0
+                        || shop.coupons.isUsedBy(notes.id),
+                SHOPS_FAULT,
+                "%s has lost its coupon, although %s has given up too little for that.",
+                notes,
+                notes.customer);
+    }
+
+    // 8. Every amount in a mail is one that was booked.
+
+    private void itsAmountsWereBooked(OrderEvent mail) {
+        var notes = shop.notesOf(mail.orderId());
+        if (mail instanceof OrderEvent.OrderPaid paid) {
+            var payment = shop.bookingsOf(notes).getFirst();
+            var purchase = paid.purchase();
+            var told = List.of(paid.total(), purchase.discount());
+            var booked =
+                    List.of(
+                            payment.amount(),
+                            payment.lines().stream().mapToLong(Booking.Line::discount).sum());
+            require(
+                    told.equals(booked),
+                    MAILED,
+                    "A mail names %s as the total and the discount of %s, and the books have %s.",
+                    told,
+                    notes,
+                    booked);
+        } else if (mail instanceof OrderEvent.OrderRefunded refunded) {
+            require(
+                    shop.bookingsOf(notes).stream()
+                            .anyMatch(it -> -it.amount() == refunded.amount()),
+                    MAILED,
+                    "A mail tells of a refund of %,d for %s, which is not in the books.",
+                    refunded.amount(),
+                    notes);
+            whatIsWithheldWasKept(notes, refunded);
+        }
+    }
+
+    /// What a mail calls refunded and what it calls withheld must both have been paid for the goods
+    /// that it is about.
+    private void whatIsWithheldWasKept(OrderNotes notes, OrderEvent.OrderRefunded mail) {
+        long withheld =
+                Objects.requireNonNullElse(mail.repriced(), 0L)
+                        + Objects.requireNonNullElse(mail.deduction(), 0L);
+        var order = order(notes);
+        long price =
+                shop.orders.reductionsOf(notes.id).stream()
+                        .filter(it -> it.amount() == mail.amount())
+                        .mapToLong(MerchantLaws::priceOfRemoved)
+                        .max()
+                        .orElse(0);
+        long most =
+                Math.max(price, order.status().isEnded() ? order.total() + notes.deductions : 0);
+        require(
+                withheld == 0 || mail.amount() + withheld <= most + ROUNDING,
+                MAILED,
+                "A mail says that %,d were refunded and %,d withheld, for goods that had cost %,d.",
+                mail.amount(),
+                withheld,
+                most);
+    }
+
+    /// Returns the price of the removed units less their part of the coupon, with the delivery that
+    /// they needed.
+    private static long priceOfRemoved(Reduction reduction) {
+        var before = reduction.before();
+        long listPrice = before.subtotal() - reduction.after().subtotal();
+        long coupon = before.lines().stream().mapToLong(it -> it.discount() - it.goodwill()).sum();
+        return listPrice
+                - (listPrice == 0 ? 0 : coupon * listPrice / before.subtotal())
+                + Math.max(0, before.deliveryCost() - reduction.after().deliveryCost());
+    }
+
     // What can be seen from outside.
 
-    /// Returns what the customer is asked to pay, or has paid and is not getting back.
-    long cost(OrderNotes notes) {
-        var order = order(notes);
-        return order.awaitsPayment()
-                ? order.total()
-                : account(notes).captured
-                        - shop.orders.refundsOf(notes.id).stream().mapToLong(Refund::amount).sum();
+    /// Returns what this order and the paid orders in its box cost together.
+    long costOfBox(OrderNotes notes) {
+        return paidBoxOf(notes).sum(shop::cost) + (notes.bought == null ? shop.cost(notes) : 0);
+    }
+
+    private BoxOfGoods paidBoxOf(OrderNotes notes) {
+        var paid =
+                shop.boxOf(notes).stream()
+                        .filter(it -> it.bought != null)
+                        .sorted(Comparator.comparing(it -> order(it).handover().isAddedToBox()))
+                        .toList();
+        return new BoxOfGoods(
+                paid.isEmpty() ? Place.of(order(notes)) : paid.getFirst().paidFor,
+                paid.stream().map(it -> Goods.of(it, order(it))).toList());
+    }
+
+    /// An order that ends gets its deductions back.
+    private long deductions(OrderNotes notes) {
+        return order(notes).status().isEnded() ? 0 : notes.deductions;
     }
 
     private static boolean isPaid(Order order) {

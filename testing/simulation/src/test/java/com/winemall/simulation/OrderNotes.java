@@ -1,6 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import java.time.Duration;
@@ -26,7 +27,7 @@ final class OrderNotes {
     /// The bottles that were neither cancelled nor refunded.
     Bottles kept;
 
-    /// The bottles that the shop, and not the customer, has taken out of the order.
+    /// The bottles that have left the order through the fault of the shop.
     Bottles takenOutByShop = Bottles.NONE;
 
     /// The bottles that were refunded and are not for sale again.
@@ -34,6 +35,9 @@ final class OrderNotes {
 
     /// The bottles whose return the customer has announced, and that are neither back nor refunded.
     Bottles announced = Bottles.NONE;
+
+    /// Why the announced bottles of each wine come back.
+    final Map<Wine, ReturnReason> reasons = new EnumMap<>(Wine.class);
 
     /// The bottles whose return was refunded, and that are not back yet.
     Bottles refundedInAdvance = Bottles.NONE;
@@ -51,6 +55,12 @@ final class OrderNotes {
     /// What staff have chosen not to refund for bottles that they took back.
     long deductions;
 
+    /// What was paid for, for which place, and when. These are null until the payment.
+    Goods bought;
+
+    Place paidFor;
+    Instant paidAt;
+
     /// For how long the customer could act in each status of the order.
     final Map<OrderStatus, Duration> timeToAct = new EnumMap<>(OrderStatus.class);
 
@@ -65,9 +75,35 @@ final class OrderNotes {
         this.kept = ordered;
     }
 
+    void notePayment(Order order) {
+        if (bought == null && order.status().isPaid()) {
+            bought = new Goods(this, kept, takenOutByShop);
+            paidFor = Place.of(order);
+            paidAt = order.updatedAt();
+        }
+    }
+
     void remove(Bottles bottles, boolean areRestocked) {
         kept = kept.minus(bottles);
         notRestocked = areRestocked ? notRestocked : notRestocked.plus(bottles);
+    }
+
+    /// Returns those of these announced bottles that have no fault.
+    Bottles unwantedAmong(Bottles givenBack) {
+        return givenBack.wines().stream()
+                .filter(it -> !reasons.get(it).isShopsFault())
+                .map(it -> Bottles.of(it, givenBack.count(it)))
+                .reduce(Bottles.NONE, Bottles::plus);
+    }
+
+    /// Returns the bottles that the customer has not given up.
+    Bottles wanted() {
+        return kept.plus(takenOutByShop);
+    }
+
+    /// Returns the price of some of the ordered bottles, less their part of the coupon.
+    long agreedPrice(Bottles bottles) {
+        return bottles.listPrice() - coupon.on(ordered) * bottles.listPrice() / ordered.listPrice();
     }
 
     Duration timeToAct(OrderStatus status) {

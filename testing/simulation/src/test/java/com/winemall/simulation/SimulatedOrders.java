@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.order.orders.core.Charge;
@@ -24,6 +25,7 @@ import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReductionId;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundSteps;
+import com.winemall.order.orders.core.ReturnedMoney;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;
@@ -63,6 +65,8 @@ final class SimulatedOrders implements SimulatedService {
     private final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
     private final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
 
+    private final List<ReturnedMoney> ledger = new ArrayList<>();
+
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
 
@@ -70,6 +74,7 @@ final class SimulatedOrders implements SimulatedService {
     boolean isShippingStopped;
 
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
+    private Consumer<OrderEvent> mailer = _ -> {};
     private SimulatedService orchestrator;
     private SimulatedService stock;
     private int ids;
@@ -95,6 +100,10 @@ final class SimulatedOrders implements SimulatedService {
 
     void follows(Supplier<ClosedDays> holidays) {
         calendar = holidays;
+    }
+
+    void mailsWith(Consumer<OrderEvent> notificationService) {
+        mailer = notificationService;
     }
 
     ClosedDays closedDays() {
@@ -325,6 +334,8 @@ final class SimulatedOrders implements SimulatedService {
 
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
+        ledger.addAll(batch.returnedMoney());
+        batch.events().forEach(mailer);
         var following = Following.nothing();
         batch.events().forEach(event -> following.throughOutbox(orchestrator, event));
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
@@ -364,6 +375,14 @@ final class SimulatedOrders implements SimulatedService {
 
     List<Refund> refundsOf(OrderId id) {
         return refunds.values().stream().filter(it -> it.orderId().equals(id)).toList();
+    }
+
+    List<Reduction> reductionsOf(OrderId id) {
+        return reductions.values().stream().filter(it -> it.orderId().equals(id)).toList();
+    }
+
+    List<ReturnedMoney> ledgerOf(OrderId id) {
+        return ledger.stream().filter(it -> it.orderId().equals(id)).toList();
     }
 
     List<Withdrawal> withdrawalsOf(OrderId id) {

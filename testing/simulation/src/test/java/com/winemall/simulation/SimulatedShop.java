@@ -4,6 +4,8 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.code.Code;
@@ -11,13 +13,18 @@ import com.winemall.coupon.redemption.AssignedCoupon;
 import com.winemall.orchestrator.saga.ChargeSettings;
 import com.winemall.orchestrator.saga.Decider;
 import com.winemall.orchestrator.saga.SagaTimes;
+import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.backoffice.statement.SimulatedStatement;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.ClosedDays.Period;
-import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.Refund;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.Sale;
@@ -27,6 +34,7 @@ import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import com.winemall.simulation.SimulatedService.Following;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -46,13 +54,9 @@ import java.util.function.Function;
 /// none of them fails, and its time passes in days.
 final class SimulatedShop {
 
-    static final long DELIVERY_COST = 3_000;
-    static final long DELIVERY_FREE_FROM = 150_000;
     static final Duration TIME_TO_COLLECT = Duration.ofDays(14);
     static final Duration LONG_TIME_TO_PAY = Duration.ofDays(1);
     static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
-    static final Fulfilment PICKUP = Fulfilment.pickup(World.STORE.id());
-    static final Fulfilment DELIVERY = World.TO_ADDRESS;
 
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
     private static final int UNITS_IN_STOCK = 1_000;
@@ -69,16 +73,11 @@ final class SimulatedShop {
                             Duration.ZERO),
                     new TimesToPay(Duration.ofMinutes(5), LONG_TIME_TO_PAY),
                     new FulfilmentSettings(
-                            true,
-                            true,
-                            TIME_TO_COLLECT,
-                            List.of(World.STORE),
-                            DELIVERY_COST,
-                            DELIVERY_FREE_FROM),
+                            true, true, TIME_TO_COLLECT, List.of(World.STORE), Place.TARIFF),
                     World.SETTINGS.payments(),
                     SimulatedProvider.WON,
                     LAW,
-                    new Vat(null));
+                    new Vat(BigDecimal.TEN));
 
     private final Network network =
             new Network(new Random(0), START, Duration.ZERO, false, _ -> {});
@@ -93,6 +92,9 @@ final class SimulatedShop {
     final Map<SaleKind, SimulatedSale> sales = new EnumMap<>(SaleKind.class);
 
     final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
+
+    /// The events from which mails are written, until the [MerchantLaws] have read them.
+    final List<OrderEvent> unreadMails = new ArrayList<>();
 
     /// The holidays that were really kept, and the one that is planned.
     final List<Period> holidays = new ArrayList<>();
@@ -113,20 +115,42 @@ final class SimulatedShop {
 
     SimulatedShop() {
         for (var wine : Wine.values()) {
-            stock.add(wine.id(), wine.toString(), wine.price, UNITS_IN_STOCK);
+            stock.add(wine.id(), wine.toString(), wine.price, wine.bottles(), UNITS_IN_STOCK);
         }
         stock.answersTo(orchestrator, new OrderReplies());
         coupons.answersTo(orchestrator);
         orders.tells(orchestrator, stock);
+        orders.mailsWith(unreadMails::add);
         orders.follows(() ->
                 new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
     }
 
-    OrderId newOrderId() {
-        return new OrderId(new UUID(1, ++ids));
+    /// @param staff null unless the order is taken by phone
+    OrderNotes order(
+            Customer customer, Bottles bottles, Coupon coupon, Place place, Order.Staff staff) {
+        var order =
+                Order.placed(
+                        new OrderId(new UUID(1, ++ids)),
+                        customer.id(),
+                        bottles.lines().stream()
+                                .map(it -> LineItem.ordered(it.productId(), it.quantity(), null))
+                                .toList(),
+                        WhenOutOfStock.CANCEL,
+                        new Checkout(
+                                coupon == Coupon.NONE ? null : issue(coupon, customer),
+                                null,
+                                null,
+                                staff),
+                        place.way,
+                        orders.times(),
+                        now());
+        run(orders.place(order));
+        var placed = notesOf(order.id());
+        placed.coupon = coupon;
+        return placed;
     }
 
-    CouponCode issue(Coupon coupon, Customer owner) {
+    private CouponCode issue(Coupon coupon, Customer owner) {
         var code = new Code("%016d".formatted(++ids));
         coupons.add(
                 new AssignedCoupon(
@@ -177,7 +201,9 @@ final class SimulatedShop {
         network.runUntil(time);
         for (var order : orders.all()) {
             notes.computeIfAbsent(
-                    order.id(), _ -> new OrderNotes(Integer.toString(notes.size() + 1), order));
+                            order.id(),
+                            _ -> new OrderNotes(Integer.toString(notes.size() + 1), order))
+                    .notePayment(order);
         }
     }
 
@@ -201,6 +227,40 @@ final class SimulatedShop {
 
     OrderNotes notesOf(OrderId id) {
         return notes.get(id);
+    }
+
+    /// Returns the notes of all orders in this order's box, the oldest first.
+    List<OrderNotes> boxOf(OrderNotes member) {
+        var box = orders.get(member.id).handover().boxId();
+        return box == null
+                ? List.of(member)
+                : notes.values().stream()
+                        .filter(it -> box.equals(orders.get(it.id).handover().boxId()))
+                        .toList();
+    }
+
+    /// Returns what the customer is asked to pay, or has paid and is not getting back.
+    long cost(OrderNotes of) {
+        var order = orders.get(of.id);
+        return order.awaitsPayment()
+                ? order.total()
+                : provider.accountOf(of.id).captured
+                        - orders.refundsOf(of.id).stream().mapToLong(Refund::amount).sum();
+    }
+
+    /// Returns the sum of the VAT in all bookings of an order.
+    long vat(OrderNotes of) {
+        return bookingsOf(of).stream().mapToLong(Booking::vat).sum();
+    }
+
+    /// Call it only for an order that was paid.
+    List<Booking> bookingsOf(OrderNotes of) {
+        return SimulatedStatement.bookingsOf(
+                orders.get(of.id),
+                of.paidAt,
+                provider.accountOf(of.id).captured,
+                orders.reductionsOf(of.id),
+                orders.ledgerOf(of.id));
     }
 
     /// Passes product-service's replies on to the order or the sale that has asked.

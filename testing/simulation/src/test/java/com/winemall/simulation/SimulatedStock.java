@@ -47,6 +47,7 @@ final class SimulatedStock implements SimulatedService {
     private final List<Allotment> refusals = new ArrayList<>();
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Map<ProductId, Integer> received = new HashMap<>();
+    private final Map<ProductId, Integer> packSizes = new HashMap<>();
     private SimulatedService orchestrator;
     private SimulatedService orders;
 
@@ -60,17 +61,18 @@ final class SimulatedStock implements SimulatedService {
     /// @param allotted units that only orders of [#EVENT] get
     SimulatedStock(Network network, Duration skew, int units, int allotted) {
         this(network, skew);
-        add(WINE, "Wine", PRICE, units);
+        add(WINE, "Wine", PRICE, 1, units);
         if (allotted > 0) {
             var allot = new AllotStock(new CommandId("allot"), EVENT, WINE, allotted, null);
             transaction((batch, _) -> batch.handle(allot));
         }
     }
 
-    void add(ProductId wine, String name, long price, int units) {
+    void add(ProductId wine, String name, long price, int packSize, int units) {
         stocks.put(
                 wine,
                 new Stock(wine, LocalizedText.of(name, null), price, 0, 0, 0, 0, true, 0, 0, null));
+        packSizes.put(wine, packSize);
         receive(wine, units);
     }
 
@@ -169,17 +171,18 @@ final class SimulatedStock implements SimulatedService {
     private Stock load(Stock stock) {
         var loaded =
                 new Stock(
-                        stock.productId(),
-                        stock.title(),
-                        stock.price(),
-                        stock.onHand(),
-                        stock.held(),
-                        stock.waiting(),
-                        stock.openUnits(),
-                        true,
-                        stock.lastSequence(),
-                        stock.version(),
-                        null);
+                                stock.productId(),
+                                stock.title(),
+                                stock.price(),
+                                stock.onHand(),
+                                stock.held(),
+                                stock.waiting(),
+                                stock.openUnits(),
+                                true,
+                                stock.lastSequence(),
+                                stock.version(),
+                                null)
+                        .inPacksOf(packSizes.get(stock.productId()));
         if (stock.waiting() > 0) {
             loaded.loadQueue(
                     holds.values().stream()

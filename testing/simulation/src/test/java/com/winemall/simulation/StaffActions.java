@@ -11,6 +11,7 @@ import static com.winemall.simulation.Action.in;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.ExtensionRules;
 import com.winemall.order.orders.core.FulfilmentHold;
@@ -41,7 +42,7 @@ final class StaffActions {
     private static final Predicate<Order> SENT = in(SHIPPING, DELIVERED, COLLECTED);
     private static final Order.Cancellation BY_STAFF =
             new Order.Cancellation(CancelReason.OPERATOR, "A note");
-    private static final String CODE = "012345";
+    static final String CODE = "012345";
 
     static final List<Action> ALL =
             List.of(
@@ -101,6 +102,11 @@ final class StaffActions {
                             StaffActions::cancel),
                     new Action("refund bottles", 8, PAID, StaffActions::refundBottles),
                     new Action("refund an amount", 3, PAID, StaffActions::refundAmount),
+                    new Action(
+                            "type the amount of a refund",
+                            6,
+                            SENT,
+                            StaffActions::refundTypedAmount),
                     new Action("send a replacement", 3, SENT, StaffActions::replace),
                     new Action(
                             "give more time", 2, in(NOTPAYED, READY), StaffActions::giveMoreTime),
@@ -257,13 +263,14 @@ final class StaffActions {
         var bottles = Bottles.of(Wine.of(withdrawal.productId()), quantity);
         boolean restock = turn.chance(70);
         long deduction = turn.chance(80) ? 0 : 1_000L * turn.between(1, 40);
-        var receipt = new Withdrawal.Receipt(quantity, deduction, restock, null, null);
-        long costBefore = turn.laws().cost(notes);
+        var reason = turn.chance(20) ? turn.aReason() : null;
+        var receipt = new Withdrawal.Receipt(quantity, deduction, restock, null, reason);
+        long costBefore = turn.laws().costOfBox(notes);
         if (turn.change(it -> it.withdrawals().receive(withdrawal.id(), receipt))
                 instanceof WithdrawalRules.Outcome.Done) {
             turn.tell(
-                    "The cellar books the return of %s of %s, %s, and deducts %,d.",
-                    bottles, notes, wordsFor(restock), deduction);
+                    "The cellar books the return of %s of %s%s, %s, and deducts %,d.",
+                    bottles, notes, wordsFor(reason), wordsFor(restock), deduction);
             notes.deductions += deduction;
             var refundedNow =
                     withdrawal.refundedInAdvance() ? Bottles.NONE : bottles.among(notes.announced);
@@ -271,8 +278,7 @@ final class StaffActions {
             notes.announced = notes.announced.minus(refundedNow);
             notes.refundedInAdvance = notes.refundedInAdvance.minus(refundedBefore);
             notes.notRestocked = notes.notRestocked.minus(restock ? refundedBefore : Bottles.NONE);
-            notes.remove(refundedNow, restock);
-            turn.laws().customerGaveUpBottles(notes, costBefore);
+            removed(turn, refundedNow, refundedNow, reason, restock, costBefore + deduction);
             if (turn.chance(30)) {
                 turn.tell("The cellar sends the same receipt again.");
                 turn.change(it -> it.withdrawals().receive(withdrawal.id(), receipt));
@@ -282,6 +288,10 @@ final class StaffActions {
 
     private static String wordsFor(boolean restock) {
         return restock ? "to be sold again" : "not to be sold again";
+    }
+
+    private static String wordsFor(ReturnReason reason) {
+        return reason == null ? "" : " as " + reason;
     }
 
     // The office.
@@ -346,10 +356,10 @@ final class StaffActions {
     private static void endInDoubt(Turn turn) {
         var notes = turn.notes();
         if (turn.order().isInDoubt() && turn.order().status().isInShop()) {
-            long costBefore = turn.laws().cost(notes);
+            long costBefore = turn.laws().costOfBox(notes);
             turn.change(it -> it.repairs().end(null, "An apology"));
             turn.tell("The office ends %s to repair its finding.", notes);
-            takenOut(turn, notes.kept, notes.kept.among(notes.announced), true, costBefore);
+            takenOut(turn, notes.kept, notes.kept.among(notes.announced), null, true, costBefore);
         }
     }
 
@@ -359,11 +369,11 @@ final class StaffActions {
         if (bottles.isEmpty() || turn.order().status().isEnded()) {
             return;
         }
-        long costBefore = turn.laws().cost(notes);
+        long costBefore = turn.laws().costOfBox(notes);
         var outcome = turn.change(it -> it.reductions().cancel(bottles.lines(), BY_STAFF));
         if (outcome instanceof Reduced || turn.order().status().isEnded()) {
             turn.tell("The office cancels %s of %s.", bottles, notes);
-            takenOut(turn, bottles, bottles.among(notes.announced), true, costBefore);
+            takenOut(turn, bottles, bottles.among(notes.announced), null, true, costBefore);
         }
     }
 
@@ -378,7 +388,8 @@ final class StaffActions {
             return;
         }
         boolean restock = turn.chance(50);
-        long costBefore = turn.laws().cost(notes);
+        long costBefore = turn.laws().costOfBox(notes);
+        var reason = turn.chance(25) ? turn.aReason() : null;
         boolean areOthers = !notes.announced.isEmpty() && turn.chance(20);
         var wanted =
                 new ReduceOrder(
@@ -389,13 +400,14 @@ final class StaffActions {
                         restock,
                         new AmountFor.WholeOrder(),
                         areOthers,
-                        null);
+                        reason);
         if (turn.change(it -> it.reductions().refund(wanted))
                 instanceof Reduced(_, var reduction)) {
             turn.tell(
-                    "The office refunds %s of %s%s with %,d, %s.",
+                    "The office refunds %s of %s%s%s with %,d, %s.",
                     bottles,
                     notes,
+                    wordsFor(reason),
                     areOthers ? ", besides the announced ones," : "",
                     reduction.amount(),
                     wordsFor(restock));
@@ -403,6 +415,7 @@ final class StaffActions {
                     turn,
                     bottles,
                     areOthers ? Bottles.NONE : bottles.among(notes.announced),
+                    reason,
                     restock,
                     costBefore);
         }
@@ -411,21 +424,74 @@ final class StaffActions {
     /// Notes bottles that the office has taken out of an order.
     ///
     /// @param givenBack those of them that the customer is giving back
+    /// @param reason that staff have named for all of them; null if they have not
     private static void takenOut(
-            Turn turn, Bottles bottles, Bottles givenBack, boolean restock, long costBefore) {
+            Turn turn,
+            Bottles bottles,
+            Bottles givenBack,
+            ReturnReason reason,
+            boolean restock,
+            long costBefore) {
         var notes = turn.notes();
 
         notes.announced = notes.announced.minus(givenBack);
         if (!restock && turn.order().status().hasLeft()) {
             notes.refundedInAdvance = notes.refundedInAdvance.plus(givenBack);
         }
-        notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(givenBack));
-        notes.remove(bottles, restock);
-        if (givenBack.isEmpty()) {
-            turn.laws().shopTookOutBottles(notes, bottles, costBefore);
-        } else if (givenBack.equals(bottles)) {
-            turn.laws().customerGaveUpBottles(notes, costBefore);
+        removed(turn, bottles, givenBack, reason, restock, costBefore);
+    }
+
+    private static void removed(
+            Turn turn,
+            Bottles bottles,
+            Bottles givenBack,
+            ReturnReason reason,
+            boolean restock,
+            long costBefore) {
+        var notes = turn.notes();
+        var unwanted = reason == null ? notes.unwantedAmong(givenBack) : bottles;
+        if (turn.order().status().isEnded() || (reason != null && reason.isShopsFault())) {
+            unwanted = Bottles.NONE;
         }
+        notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(unwanted));
+        notes.remove(bottles, restock);
+        if (unwanted.isEmpty()) {
+            turn.laws().shopTookOutBottles(notes, bottles, costBefore);
+        }
+    }
+
+    /// The office types an amount for an announced bottle. If that is all its worth, the shop takes
+    /// the return upon itself.
+    private static void refundTypedAmount(Turn turn) {
+        var notes = turn.notes();
+        if (notes.announced.isEmpty() || !turn.order().status().hasLeft()) {
+            return;
+        }
+        var wine = turn.oneOf(notes.announced.wines());
+        var bottle = Bottles.of(wine, 1);
+        long inFull = quote(turn, bottle, ReturnReason.FAULTY);
+        long amount = Math.max(1, inFull + turn.oneOf(List.of(0, 0, 0, -2_000, 2_000)));
+        long asAnnounced = quote(turn, bottle, null);
+        var reason = asAnnounced < inFull && inFull <= amount ? ReturnReason.FAULTY : null;
+        long worth = reason == null ? asAnnounced : inFull;
+        long costBefore = turn.laws().costOfBox(notes);
+        var wanted = new ReduceOrder(bottle.lines(), amount, "A reason", null, false);
+        if (turn.change(it -> it.reductions().refund(wanted)) instanceof Reduced) {
+            turn.tell(
+                    "The office types %,d for the announced %s of %s, where %,d is suggested.",
+                    amount, bottle, notes, asAnnounced);
+            long more = Math.max(0, amount - worth);
+            notes.goodwill += more;
+            notes.kept.wines().forEach(it -> notes.goodwillFor.merge(it, more, Long::sum));
+            notes.deductions += Math.max(0, worth - amount);
+            takenOut(turn, bottle, bottle, reason, false, costBefore + worth - amount);
+        }
+    }
+
+    private static long quote(Turn turn, Bottles bottles, ReturnReason reason) {
+        return turn.change(it -> it.reductions().quoteForStaff(bottles.lines(), false, reason))
+                .orElseThrow()
+                .refund();
     }
 
     private static void refundAmount(Turn turn) {

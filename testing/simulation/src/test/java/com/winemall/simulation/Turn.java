@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import java.util.List;
@@ -16,6 +17,10 @@ record Turn(
 
     Order order() {
         return shop.orders.get(notes.id);
+    }
+
+    Turn about(OrderNotes other) {
+        return new Turn(shop, laws, other, dice, story);
     }
 
     /// Applies a rule to the order, and lets all services finish what follows from it.
@@ -40,6 +45,10 @@ record Turn(
 
     <T> T oneOf(List<T> choices) {
         return choices.get(dice.nextInt(choices.size()));
+    }
+
+    ReturnReason aReason() {
+        return chance(50) ? ReturnReason.CHANGED_MIND : oneOf(List.of(ReturnReason.values()));
     }
 
     /// Chooses all of the bottles now and then, and mostly some of one wine.

@@ -26,6 +26,10 @@ enum Wine {
         return new ProductId(new UUID(0, price));
     }
 
+    int bottles() {
+        return this == CHABLIS ? 6 : 1;
+    }
+
     static Wine of(ProductId id) {
         return Stream.of(values()).filter(it -> it.id().equals(id)).findAny().orElseThrow();
     }

@@ -16,11 +16,13 @@ import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +134,45 @@ class WithdrawalIT {
         answer.assertProblem(409, "NO_STOCK_TO_REPLACE");
         assertThat(answer.number("available")).isEqualTo(1);
         assertThat(shop.admin.get("/api/orders/" + order + "/replacements").values("id")).isEmpty();
+    }
+
+    @Test
+    void a_leaking_bottle_is_refunded_in_full_and_the_others_keep_their_coupon() {
+        var order = shop.placed();
+        var three = List.of(new PricedLine(BAROLO, LocalizedText.of("Barolo"), 100_000, 3));
+        shop.saga.send(
+                new OrderCompleted(
+                        order,
+                        2,
+                        shop.customer.id(),
+                        three,
+                        null,
+                        300_000,
+                        90_000,
+                        210_000,
+                        false,
+                        Instant.now().plus(Shop.WINDOW),
+                        300_000L,
+                        null));
+        shop.customer.awaitStatus(order, "NOTPAYED");
+        shop.deliver(shop.pay(order));
+        var unwanted = shop.customer.post(order, "quotes", Shop.linesOf(new OrderLine(BAROLO, 1)));
+        assertThat(unwanted.number("refund")).isEqualTo(10_000);
+
+        var leaking =
+                "{\"productId\":\"%s\",\"quantity\":1,\"reason\":\"DAMAGED\"}".formatted(BAROLO);
+        var id = shop.customer.post(order, "withdrawals", leaking).expect(201).text("id");
+        var received = shop.admin.post("/api/withdrawals/" + id + "/receipt", RESTOCK);
+        settleStock(order);
+
+        assertThat(received.text("reason")).isEqualTo("DAMAGED");
+        assertThat(shop.saga.await(order, OrderRefunded.class))
+                .extracting(OrderRefunded::amount, OrderRefunded::repriced)
+                .containsExactly(70_000L, null);
+        assertThat(shop.saga.await(order, OrderReduced.class).couponLapsed()).isFalse();
+        assertThat(shop.get(order).number("/bought/0/quantity")).isEqualTo(3);
+        assertThat(shop.get(order).number("/bought/0/refunded")).isEqualTo(1);
+        assertThat(shop.brokenChecks()).isEmpty();
     }
 
     @Test

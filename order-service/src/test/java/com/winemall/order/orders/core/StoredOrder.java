@@ -140,23 +140,26 @@ public final class StoredOrder {
     /// @param couponMinimum null if the coupon has none
     static StoredOrder anOrderOf(
             Fulfilment wanted, long discount, Long couponMinimum, PricedLine... lines) {
+        return anOrder(wanted).priced(discount, couponMinimum, lines);
+    }
+
+    StoredOrder priced(long discount, Long couponMinimum, PricedLine... lines) {
         long subtotal = Stream.of(lines).mapToLong(it -> it.unitPrice() * it.quantity()).sum();
-        long deliveryCost = wanted.address() != null && subtotal < 100_000 ? 3_000 : 0;
-        return anOrder(wanted)
-                .after(
-                        new OrderCompleted(
-                                ID,
-                                2,
-                                CUSTOMER,
-                                List.of(lines),
-                                null,
-                                subtotal,
-                                discount,
-                                subtotal - discount + deliveryCost,
-                                false,
-                                DUE,
-                                couponMinimum,
-                                null));
+        long deliveryCost = order.fulfilment().address() != null && subtotal < 100_000 ? 3_000 : 0;
+        return after(
+                new OrderCompleted(
+                        ID,
+                        2,
+                        CUSTOMER,
+                        List.of(lines),
+                        null,
+                        subtotal,
+                        discount,
+                        subtotal - discount + deliveryCost,
+                        false,
+                        DUE,
+                        couponMinimum,
+                        null));
     }
 
     static PricedLine almaviva(int quantity, long price) {

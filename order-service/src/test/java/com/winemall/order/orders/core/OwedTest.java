@@ -1,0 +1,206 @@
+package com.winemall.order.orders.core;
+
+import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
+import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
+import static com.winemall.order.orders.core.StoredOrder.almaviva;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.settings.Vat;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Delivery costs 3,000 won and is free from 100,000 won. The prices include VAT of 10 %.
+class OwedTest {
+
+    private static final List<OrderLine> ONE = List.of(new OrderLine(ALMAVIVA, 1));
+
+    private final List<StoredOrder> box = new ArrayList<>();
+
+    @Test
+    void six_bottles_that_are_refunded_one_by_one_leave_neither_money_nor_vat() {
+        var it = buy(6, 39_000).then(locked -> locked.fulfilment().ship(StoredOrder.PARCEL));
+        List<Long> vat = new ArrayList<>(List.of(owed(it).vat()));
+
+        for (int bottle = 0; bottle < 6; bottle++) {
+            it.refund(ALMAVIVA, 1, false);
+            vat.add(owed(it).vat());
+        }
+
+        assertThat(refundsOf(it)).hasSize(6).containsOnly(39_000L);
+        assertThat(vat).containsExactly(21_273L, 17_727L, 14_182L, 10_636L, 7_091L, 3_545L, 0L);
+    }
+
+    @Test
+    void an_order_that_ends_with_its_last_bottle_still_knows_that_six_were_bought() {
+        var it = buy(6, 39_000);
+
+        for (int bottle = 0; bottle < 6; bottle++) {
+            it.refund(ALMAVIVA, 1, true);
+        }
+
+        assertThat(owed(it)).extracting(Owed::amount, Owed::vat).containsExactly(0L, 0L);
+        assertThat(it.order.basis().lineOf(ALMAVIVA))
+                .extracting(Basis.Line::bought, Basis.Line::refunded)
+                .containsExactly(6, 6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DAMAGED, 70000, , false",
+        "FAULTY, 70000, , false",
+        "WRONG_WINE, 70000, , false",
+        "CHANGED_MIND, 10000, 60000, true"
+    })
+    void only_a_change_of_mind_costs_the_remaining_bottles_their_coupon(
+            ReturnReason reason, long refund, Long withheld, boolean couponLapses) {
+        var it = threeBottlesWithThirtyPercentOff();
+        it.then(locked -> locked.withdrawals().request(ALMAVIVA, 1, reason));
+
+        it.receive(it.withdrawals.keySet().iterator().next(), null, 0, false);
+
+        assertThat(it.event(OrderReduced.class).couponLapsed()).isEqualTo(couponLapses);
+        assertThat(mailOf(it))
+                .extracting(OrderRefunded::amount, OrderRefunded::repriced)
+                .containsExactly(refund, withheld);
+    }
+
+    @Test
+    void if_staff_type_the_full_price_nothing_is_withheld_and_the_coupon_stays_used() {
+        var it = threeBottlesWithThirtyPercentOff();
+        it.announce(ALMAVIVA, 1);
+
+        it.then(locked ->
+                locked.reductions().refund(new ReduceOrder(ONE, 70_000L, "leaks", null, false)));
+
+        assertThat(it.event(OrderReduced.class).couponLapsed()).isFalse();
+        assertThat(mailOf(it))
+                .extracting(
+                        OrderRefunded::amount, OrderRefunded::repriced, OrderRefunded::deduction)
+                .containsExactly(70_000L, null, null);
+    }
+
+    @Test
+    void a_cancelled_bottle_is_refunded_in_full_while_its_box_reaches_free_delivery() {
+        var first = buy(2, 60_000);
+        buy(1, 80_000);
+
+        first.cancel(BY_CUSTOMER, ALMAVIVA, 1);
+
+        assertThat(refundsOf(first)).containsExactly(60_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "60000, 60000, 60000",
+        "20000, 40000, 120000",
+        "120000, 40000, 20000",
+        "40000, 120000, 20000"
+    })
+    void three_orders_that_reach_free_delivery_together_pay_none(
+            long first, long second, long third) {
+        buy(1, first);
+        buy(1, second);
+        buy(1, third);
+
+        assertThat(box).map(it -> it.payment.rest()).containsExactly(first, second, third);
+    }
+
+    @Test
+    void an_order_that_is_added_and_cancelled_again_buys_no_free_delivery() {
+        var first = buy(1, 60_000);
+        var added = buy(1, 60_000).cancelled().answered(new RefundDue(57_000));
+        assertThat(refundsOf(first)).containsExactly(3_000L);
+        assertThat(refundsOf(added)).containsExactly(57_000L);
+
+        first.cancelled().answered(new RefundDue(60_000));
+
+        assertThat(refundsOf(first)).containsExactly(3_000L, 60_000L);
+        assertThat(refundsOf(added)).containsExactly(57_000L, 3_000L);
+    }
+
+    @Test
+    void an_amount_for_a_corked_bottle_leaves_the_untouched_case_its_worth() {
+        var cases = new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 120_000, 2, 6);
+        var it = anOrderOf(TO_ADDRESS, 0, null, cases).delivered();
+        var corked =
+                new ReduceOrder(
+                        List.of(),
+                        20_000L,
+                        "cork",
+                        null,
+                        false,
+                        new ReduceOrder.AmountFor.Wine(ALMAVIVA),
+                        false,
+                        null);
+        it.then(locked -> locked.reductions().refund(corked));
+
+        it.receive(it.announce(ALMAVIVA, 1), null, 0, true);
+        it.receive(it.announce(ALMAVIVA, 1), null, 0, false);
+
+        assertThat(refundsOf(it)).containsExactly(20_000L, 120_000L, 100_000L);
+    }
+
+    private static StoredOrder threeBottlesWithThirtyPercentOff() {
+        return anOrderOf(TO_ADDRESS, 90_000, 300_000L, almaviva(3, 100_000)).delivered();
+    }
+
+    /// Pays for an order, which joins the box of the test's first one.
+    private StoredOrder buy(int bottles, long price) {
+        var it =
+                new StoredOrder(
+                        Order.placed(
+                                new OrderId(new UUID(7, box.size())),
+                                CUSTOMER,
+                                List.of(LineItem.ordered(ALMAVIVA, bottles, null)),
+                                WhenOutOfStock.CANCEL,
+                                Checkout.NONE,
+                                TO_ADDRESS,
+                                StoredOrder.TIMES,
+                                StoredOrder.NOON));
+        it.vat = new Vat(BigDecimal.TEN);
+        it.priced(0, null, almaviva(bottles, price));
+        if (!box.isEmpty()) {
+            var first = box.getFirst();
+            it.beside(first)
+                    .changeWith(
+                            first,
+                            locked ->
+                                    locked.box()
+                                            .addTo(locked.batch().get(first.order.id()).order()));
+        }
+        box.add(it);
+        return it.paid();
+    }
+
+    private static Owed owed(StoredOrder alone) {
+        return Owed.of(List.of(alone.order)).get(alone.order.id());
+    }
+
+    private static List<Long> refundsOf(StoredOrder order) {
+        return order.refunds.values().stream().map(Refund::amount).toList();
+    }
+
+    private static OrderRefunded mailOf(StoredOrder order) {
+        var asked = order.batch.refundCalls().getFirst();
+        return order.then(it -> it.refunds().answered(asked, new Refunded()))
+                .event(OrderRefunded.class);
+    }
+}

@@ -1,0 +1,50 @@
+package com.winemall.order.backoffice.statement;
+
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.Reduction;
+import com.winemall.order.orders.core.ReturnedMoney;
+import java.time.Instant;
+import java.util.List;
+
+/// Does what [MoneyMovements] does, for rows in memory. It is in this package to reach the real
+/// [PaidOrder].
+public final class SimulatedStatement {
+
+    private SimulatedStatement() {}
+
+    public static List<Booking> bookingsOf(
+            Order order,
+            Instant paidAt,
+            long paid,
+            List<Reduction> reductions,
+            List<ReturnedMoney> ledger) {
+        var reduced =
+                reductions.stream()
+                        .filter(it -> !it.requestedAt().isBefore(paidAt) || it.amount() > 0)
+                        .map(it -> new PaidOrder.Reduced(it.before(), it.after(), it.amount()))
+                        .toList();
+        var returned =
+                ledger.stream()
+                        .map(it ->
+                                new PaidOrder.Returned(
+                                        it.at(),
+                                        Booking.Kind.valueOf(it.kind().name()),
+                                        it.amount()))
+                        .toList();
+        return new PaidOrder(
+                        order.id(),
+                        order.customerId(),
+                        order.saleId(),
+                        order.status().isEnded(),
+                        order.bill(),
+                        order.keptForBox(),
+                        null,
+                        order.conditions().vatPercent(),
+                        paidAt,
+                        paid,
+                        null,
+                        reduced,
+                        returned)
+                .bookings();
+    }
+}

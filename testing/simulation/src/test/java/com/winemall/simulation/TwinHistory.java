@@ -1,0 +1,116 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.ReduceOrder;
+import com.winemall.order.orders.core.Shipment;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Leaves a customer with the same goods as a box of a [History], for the same reasons, in a shop
+/// of its own. It gets there in another way: the orders come in reverse, and lose their bottles
+/// before they are paid. Bottles that have to be paid first are refunded one by one.
+final class TwinHistory {
+
+    private final SimulatedShop shop = new SimulatedShop();
+
+    TwinHistory(BoxOfGoods box) {
+        // Only a customer who has paid can be spared a second payment.
+        boolean isSpared = box.lowestPrice() < box.price();
+        Map<OrderNotes, Goods> ends = new LinkedHashMap<>();
+        for (var goods : inAnotherSequence(box.orders())) {
+            ends.put(
+                    buy(isSpared || goods.price() == 0 ? goods.notes().bought : goods, box.place()),
+                    goods);
+        }
+        if (ends.entrySet().stream()
+                .anyMatch(it -> !it.getKey().kept.equals(it.getValue().kept()))) {
+            handOver(box.place());
+            ends.forEach((copy, end) -> {
+                refundOneByOne(copy, end.missing().minus(copy.takenOutByShop), ReturnReason.FAULTY);
+                refundOneByOne(copy, copy.wanted().minus(end.wanted()), ReturnReason.CHANGED_MIND);
+            });
+        }
+    }
+
+    /// An order whose wines cost nothing cannot be added to a box, and one that keeps nothing is
+    /// not made its first.
+    private static List<Goods> inAnotherSequence(List<Goods> orders) {
+        return orders.getFirst().price() == 0
+                ? orders
+                : orders.reversed().stream()
+                        .sorted(Comparator.comparing(it -> it.kept().isEmpty()))
+                        .toList();
+    }
+
+    private OrderNotes buy(Goods goods, Place place) {
+        var original = goods.notes();
+        var copy = shop.order(original.customer, original.ordered, original.coupon, place, null);
+        cancel(copy, original.ordered.minus(goods.wanted()), CancelReason.CUSTOMER_REQUEST);
+        cancel(copy, goods.missing(), CancelReason.OPERATOR);
+        copy.kept = goods.kept();
+        copy.takenOutByShop = goods.missing();
+        if (shop.notes().size() > 1) {
+            shop.run(shop.orders.addToBox(copy.id, shop.notes().getFirst().id));
+        }
+        shop.run(shop.orders.pay(copy.id, SimulatedProvider.Card.OK));
+        return copy;
+    }
+
+    private void cancel(OrderNotes copy, Bottles bottles, CancelReason reason) {
+        if (!bottles.isEmpty()) {
+            shop.change(
+                    copy.id,
+                    it ->
+                            it.reductions()
+                                    .cancel(bottles.lines(), new Order.Cancellation(reason, null)));
+        }
+    }
+
+    private void handOver(Place place) {
+        var first = shop.notes().getFirst().id;
+        if (place == Place.STORE) {
+            shop.change(first, it -> it.fulfilment().ready(null, StaffActions.CODE));
+            shop.change(
+                    first,
+                    it ->
+                            it.fulfilment()
+                                    .collect(
+                                            StaffActions.CODE,
+                                            StaffActions.STAFF_ID,
+                                            StaffActions.STAFF));
+        } else {
+            shop.change(first, it -> it.box().pack());
+            shop.change(first, it -> it.box().ship(new Shipment("Vine Post", "1")));
+        }
+    }
+
+    private void refundOneByOne(OrderNotes copy, Bottles bottles, ReturnReason reason) {
+        for (var wine : bottles.wines()) {
+            var one =
+                    new ReduceOrder(
+                            Bottles.of(wine, 1).lines(),
+                            null,
+                            "A reason",
+                            null,
+                            true,
+                            new ReduceOrder.AmountFor.WholeOrder(),
+                            false,
+                            reason);
+            for (int left = bottles.count(wine); left > 0; left--) {
+                shop.change(copy.id, it -> it.reductions().refund(one));
+            }
+        }
+    }
+
+    long cost() {
+        return shop.notes().stream().mapToLong(shop::cost).sum();
+    }
+
+    long vat() {
+        return shop.notes().stream().mapToLong(shop::vat).sum();
+    }
+}
