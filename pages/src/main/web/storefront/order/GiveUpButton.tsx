@@ -50,7 +50,7 @@ export function GiveUpButton({
   const isValid = Number.isInteger(units.quantity) && units.quantity >= 1 && units.quantity <= max;
   const { quote, problem } = useQuote(
     order,
-    isValid ? { lines: [units], returnReason } : undefined,
+    isValid ? { lines: [units], ...(returnReason && { returnReason }) } : undefined,
   );
 
   return (
