@@ -47,6 +47,27 @@ paths:
       summary: List the addresses of the customer's earlier orders
       tags:
       - Address
+  /api/addresses/quotes:
+    post:
+      operationId: addressQuote
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeliveryQuery"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryQuote"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the cost of a delivery
+      tags:
+      - Address
   /api/addresses/rules:
     get:
       operationId: addressRules
@@ -8491,6 +8512,8 @@ components:
           type: string
         recipient:
           type: string
+        town:
+          type: string
       required:
       - country
       - line1
@@ -9869,6 +9892,10 @@ components:
           minimum: 0
         offered:
           type: boolean
+        zones:
+          type: array
+          items:
+            $ref: "#/components/schemas/ZoneForm"
       required:
       - cost
       - countries
@@ -9908,10 +9935,78 @@ components:
           format: int64
         offered:
           type: boolean
+        zones:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeliveryZone"
       required:
       - cost
       - countries
       - offered
+      - zones
+    DeliveryPrice:
+      type: object
+      properties:
+        cost:
+          type: integer
+          format: int64
+        upTo:
+          type: integer
+          format: int32
+      required:
+      - cost
+    DeliveryQuery:
+      type: object
+      properties:
+        bottles:
+          type: integer
+          format: int32
+        country:
+          type: string
+        orderId:
+          type: string
+          format: uuid
+        postalCode:
+          type: string
+        subtotal:
+          type: integer
+          format: int64
+    DeliveryQuote:
+      type: object
+      properties:
+        cost:
+          type: integer
+          format: int64
+        freeFrom:
+          type: integer
+          format: int64
+      required:
+      - cost
+    DeliveryZone:
+      type: object
+      properties:
+        countries:
+          type: array
+          items:
+            type: string
+        freeFrom:
+          type: integer
+          format: int64
+        name:
+          type: string
+        postalCodes:
+          type: array
+          items:
+            type: string
+        prices:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeliveryPrice"
+      required:
+      - countries
+      - name
+      - postalCodes
+      - prices
     DirectoryEntry:
       type: object
       properties:
@@ -11794,6 +11889,10 @@ components:
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
+        town:
+          type: string
+          maxLength: 100
+          minLength: 0
       required:
       - line1
       - phone
@@ -12434,9 +12533,12 @@ components:
           format: int64
         pickup:
           type: boolean
+        deliveryVaries:
+          type: boolean
       required:
       - delivery
       - deliveryCost
+      - deliveryVaries
       - pickup
     OfferedRepair:
       type: object
@@ -15916,6 +16018,42 @@ components:
             $ref: "#/components/schemas/Withdrawal"
       required:
       - withdrawals
+    ZoneForm:
+      type: object
+      properties:
+        countries:
+          type: array
+          items:
+            type: string
+        freeFrom:
+          type: integer
+          format: int64
+        name:
+          type: string
+        postalCodes:
+          type: array
+          items:
+            type: string
+        prices:
+          type: array
+          items:
+            $ref: "#/components/schemas/ZonePriceForm"
+      required:
+      - countries
+      - name
+      - postalCodes
+      - prices
+    ZonePriceForm:
+      type: object
+      properties:
+        cost:
+          type: integer
+          format: int64
+        upTo:
+          type: integer
+          format: int32
+      required:
+      - cost
   securitySchemes:
     token:
       scheme: bearer

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { apiPath } from "./apiPath";
 import { delivery as text } from "../messages/later";
@@ -17,6 +18,9 @@ const NEW = "new";
 
 type Known = Pick<Fulfilment, "address" | "note">;
 
+/** The part of an address that decides its zone. */
+type Place = { country: string; postalCode: string };
+
 type Props = {
   /** The order's current address and note. */
   present?: Known | undefined;
@@ -24,13 +28,15 @@ type Props = {
   isForStaff?: boolean;
   /** Whether the country cannot be changed. Only staff may change the country of a paid order. */
   isCountryFixed?: boolean;
+  /** Renders something below the fields once they name a place. */
+  forPlace?: ((place: Place) => ComponentChildren) | undefined;
 };
 
 /**
  * The fields for an address and for the note to the courier. They start with the customer's last
  * address.
  */
-export function AddressFields({ present, isForStaff, isCountryFixed }: Props) {
+export function AddressFields({ present, isForStaff, isCountryFixed, forPlace }: Props) {
   const loaded = useLoaded(isForStaff ? undefined : "/api/addresses");
   const rules = useLoaded("/api/addresses/rules");
   const [choice, choose] = useState<string>();
@@ -84,20 +90,30 @@ export function AddressFields({ present, isForStaff, isCountryFixed }: Props) {
         key={JSON.stringify([chosen, chosen === PRESENT ? present : used])}
         known={(chosen === PRESENT ? present : used) ?? {}}
         rules={rules.data && { ...rules.data, countries }}
+        forPlace={forPlace}
         onInput={() => choose(chosen)}
       />
     </>
   );
 }
 
-type FieldsProps = { known: Known; rules: Api["AddressRules"] | undefined; onInput: () => void };
+type FieldsProps = Pick<Props, "forPlace"> & {
+  known: Known;
+  rules: Api["AddressRules"] | undefined;
+  onInput: () => void;
+};
 
-function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
+function Fields({ known: { address, note }, rules, onInput, forPlace }: FieldsProps) {
   const [country, setCountry] = useState(
     address?.country ??
       (!rules || rules.countries.includes(shop.country) ? shop.country : rules.countries[0]!),
   );
   const [isAbroad, setAbroad] = useState(country !== shop.country);
+  const [typedCode, setTypedCode] = useState(address?.postalCode ?? "");
+  const hasCode = !rules?.withoutPostalCode.includes(country);
+  const code = hasCode ? typedCode.trim() : "";
+  // The first line of a Korean address begins with its town.
+  const hasTown = country !== "KR" || (address?.country === "KR" && !!address.town);
   const fields = useRef<HTMLDivElement>(null);
   const id = useId();
   const field = (name: string) =>
@@ -107,7 +123,8 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
     if (isAbroad && country === shop.country) field("country").focus();
   }, [isAbroad]);
   const take = ({ postalCode, line1 }: Api["FoundAddress"]) => {
-    field("postalCode").value = postalCode;
+    setTypedCode(postalCode);
+    if (hasTown) field("town").value = "";
     field("line1").value = line1;
     field("line2").value = "";
     field("line2").focus();
@@ -155,7 +172,7 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
         <input type="hidden" name="country" value={country} />
       )}
       {rules?.searchIn === country && <AddressSearch onFound={take} />}
-      {rules?.withoutPostalCode.includes(country) ? (
+      {!hasCode ? (
         <input type="hidden" name="postalCode" value="" />
       ) : (
         <Field
@@ -164,13 +181,14 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
           name="postalCode"
           autocomplete="postal-code"
           maxLength={20}
-          defaultValue={address?.postalCode}
+          value={typedCode}
+          onInput={({ currentTarget }) => setTypedCode(currentTarget.value)}
           required
         />
       )}
       <Field
         key="line1"
-        label={text.line1}
+        label={hasTown ? text.street : text.line1}
         name="line1"
         autocomplete="address-line1"
         maxLength={200}
@@ -185,6 +203,17 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
         maxLength={200}
         defaultValue={address?.line2}
       />
+      {hasTown && (
+        <Field
+          key="town"
+          label={text.town}
+          name="town"
+          autocomplete="address-level2"
+          maxLength={100}
+          defaultValue={address?.town}
+          required={country !== "KR"}
+        />
+      )}
       {!isAbroad && rules && rules.countries.length > 1 && (
         <p>
           <button class="link" type="button" onClick={() => setAbroad(true)}>
@@ -205,6 +234,7 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
           <option value={it} />
         ))}
       </datalist>
+      {(code || !hasCode) && forPlace?.({ country, postalCode: code })}
     </div>
   );
 }

@@ -6,6 +6,9 @@ export interface paths {
     "/api/addresses": {
         get: operations["addressEarlier"];
     };
+    "/api/addresses/quotes": {
+        post: operations["addressQuote"];
+    };
     "/api/addresses/rules": {
         get: operations["addressRules"];
     };
@@ -842,6 +845,7 @@ export interface components {
             phone: string;
             postalCode: string;
             recipient: string;
+            town?: string;
         };
         AddressChange: {
             address: components["schemas"]["NewAddress"];
@@ -1245,6 +1249,7 @@ export interface components {
             countries: string[];
             freeFrom?: number;
             offered: boolean;
+            zones?: components["schemas"]["ZoneForm"][];
         };
         DeliveryNotice: {
             deliveryId: string;
@@ -1256,6 +1261,29 @@ export interface components {
             countries: string[];
             freeFrom?: number;
             offered: boolean;
+            zones: components["schemas"]["DeliveryZone"][];
+        };
+        DeliveryPrice: {
+            cost: number;
+            upTo?: number;
+        };
+        DeliveryQuery: {
+            bottles?: number;
+            country?: string;
+            orderId?: string;
+            postalCode?: string;
+            subtotal?: number;
+        };
+        DeliveryQuote: {
+            cost: number;
+            freeFrom?: number;
+        };
+        DeliveryZone: {
+            countries: string[];
+            freeFrom?: number;
+            name: string;
+            postalCodes: string[];
+            prices: components["schemas"]["DeliveryPrice"][];
         };
         DirectoryEntry: {
             consenting: boolean;
@@ -1808,6 +1836,7 @@ export interface components {
             phone: string;
             postalCode?: string;
             recipient: string;
+            town?: string;
         };
         NewAnnouncementTest: {
             address: string;
@@ -1972,6 +2001,7 @@ export interface components {
             deliveryCost: number;
             deliveryFreeFrom?: number;
             pickup: boolean;
+            deliveryVaries: boolean;
         };
         OfferedRepair: {
             name: string;
@@ -3009,6 +3039,17 @@ export interface components {
             until?: string;
             withdrawals: components["schemas"]["Withdrawal"][];
         };
+        ZoneForm: {
+            countries: string[];
+            freeFrom?: number;
+            name: string;
+            postalCodes: string[];
+            prices: components["schemas"]["ZonePriceForm"][];
+        };
+        ZonePriceForm: {
+            cost: number;
+            upTo?: number;
+        };
     };
     responses: {
         Problem: {
@@ -3041,6 +3082,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["EarlierAddress"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    addressQuote: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeliveryQuery"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["DeliveryQuote"];
                 };
             };
             default: components["responses"]["Problem"];

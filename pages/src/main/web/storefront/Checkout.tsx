@@ -51,10 +51,14 @@ export function Checkout({
   onLogin,
 }: Props) {
   const subtotal = lines.reduce((sum, { wine, quantity }) => sum + wine.price * quantity, 0);
+  const bottles = lines.reduce(
+    (sum, { wine, quantity }) => sum + (wine.packSize ?? 1) * quantity,
+    0,
+  );
   const choice = useCouponChoice(subtotal);
   const { coupon, field } = choice;
   const form = useRef<HTMLFormElement>(null);
-  const { deliveryCost, fields } = useFulfilmentChoice(form, subtotal);
+  const { deliveryCost, fields } = useFulfilmentChoice(form, { subtotal, bottles });
   const { isBusy, problem, run } = useAction();
   if (holidays.use()?.closed) return <ClosedNotice />;
 

@@ -1,9 +1,10 @@
 import { messages } from "../messages";
+import type { AddressProps } from "./addressSlot";
 import type { OrderProps } from "./order/OrderProps";
 import { useLaterPages } from "./useLaterPages";
 
 /** The fields of an address. Only members need them, so they are not part of the first download. */
-export function LaterAddressFields() {
+export function LaterAddressFields(props: AddressProps) {
   const later = useLaterPages();
   const text = messages.fulfilment;
   if (later === "failed")
@@ -12,7 +13,7 @@ export function LaterAddressFields() {
         {text.notLoaded}
       </p>
     );
-  return later ? <later.AddressFields /> : <progress aria-label={text.deliver} />;
+  return later ? <later.PricedAddress {...props} /> : <progress aria-label={text.deliver} />;
 }
 
 /** The offer to add an order to an earlier one is downloaded together with the address fields. */

@@ -50,7 +50,7 @@ export const laterPages = {
 };
 
 // These are parts of the first pages that most visits do not need.
-export { AddressFields } from "../common/AddressFields";
+export { PricedAddress } from "./PricedAddress";
 export { FacetChoices } from "../common/FacetChoices";
 export { AllocationCard } from "./allocation/AllocationCard";
 export { OpenAllocations } from "./allocation/AllocationsPage";

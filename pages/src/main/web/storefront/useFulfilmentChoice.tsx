@@ -1,12 +1,12 @@
 import type { Ref } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../messages";
-import type { Address, Fulfilment, FulfilmentTypes } from "../common/api";
+import type { Address, Api, Fulfilment, FulfilmentTypes } from "../common/api";
 import { money } from "../common/format";
 import { localized } from "../common/language";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
-import { addressSlot } from "./addressSlot";
+import { addressSlot, type Goods } from "./addressSlot";
 
 const DELIVERY = "DELIVERY";
 
@@ -15,16 +15,21 @@ const DELIVERY = "DELIVERY";
  *
  * @param isOpen false if the customer has already chosen, in which case there are no fields
  */
-export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number, isOpen = true) {
+export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, isOpen = true) {
   const stores = useLoaded(isOpen && isLoggedIn() ? "/api/stores" : undefined).data;
   const offered = useLoaded(isOpen ? "/api/fulfilment" : undefined).data;
   const [choice, choose] = useState<string>();
+  const [quote, onQuote] = useState<Api["DeliveryQuote"]>();
   if (!isOpen || !offered) return { deliveryCost: 0, fields: null };
 
   const text = messages.fulfilment;
   const place = choice ?? stores?.[0]?.id ?? (offered.pickup ? undefined : DELIVERY);
-  const { deliveryFreeFrom: freeFrom } = offered;
-  const deliveryCost = place === DELIVERY ? costOfDelivery(offered, subtotal) : 0;
+  // An order keeps the prices under which it was placed.
+  const prices = ("conditions" in goods && goods.conditions) || offered;
+  const freeFrom = quote ? quote.freeFrom : prices.deliveryFreeFrom;
+  const pricing = place === DELIVERY && offered.deliveryVaries ? { goods, onQuote } : undefined;
+  const deliveryCost =
+    place === DELIVERY ? (quote?.cost ?? costOfDelivery(prices, goods.subtotal)) : 0;
   const store = stores?.find(({ id }) => id === place);
   const fields = (
     <>
@@ -50,30 +55,41 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number
               </p>
             )}
           </div>
-          {place === DELIVERY && <addressSlot.Fields />}
+          {place === DELIVERY && <addressSlot.Fields pricing={pricing} />}
         </form>
       )}
-      {deliveryCost > 0 && (
-        <p class="soft">
-          {text.cost({ amount: money(deliveryCost) })}{" "}
-          {freeFrom && text.freeFrom({ amount: money(freeFrom) })}
+      {pricing && !quote ? (
+        <p class="soft" aria-live="polite">
+          {text.estimate({ amount: money(deliveryCost) })}
         </p>
+      ) : (
+        deliveryCost > 0 && (
+          <p class="soft" aria-live="polite">
+            {text.cost({ amount: money(deliveryCost) })}{" "}
+            {freeFrom && text.freeFrom({ amount: money(freeFrom) })}
+          </p>
+        )
       )}
     </>
   );
   return { deliveryCost, fields };
 }
 
-const costOfDelivery = (offered: FulfilmentTypes, subtotal: number) =>
+const costOfDelivery = (offered: FulfilmentTypes | Api["Conditions"], subtotal: number) =>
   subtotal < (offered.deliveryFreeFrom ?? Infinity) ? (offered.deliveryCost ?? 0) : 0;
 
 /**
  * Returns the delivery cost for this subtotal if the shop offers no pick-up, so that every order
- * has to pay it. Otherwise it returns 0.
+ * has to pay it. Otherwise the cost is 0. In a shop with zones, a note says that it is an estimate.
  */
-export function useDeliveryCost(subtotal: number): number {
+export function useDeliveryCost(subtotal: number) {
   const offered = useLoaded("/api/fulfilment").data;
-  return offered && !offered.pickup ? costOfDelivery(offered, subtotal) : 0;
+  if (!offered || offered.pickup) return { cost: 0 };
+  const cost = costOfDelivery(offered, subtotal);
+  return {
+    cost,
+    note: offered.deliveryVaries && messages.fulfilment.estimate({ amount: money(cost) }),
+  };
 }
 
 /** The chosen fulfilment; undefined if the form has no choice. */

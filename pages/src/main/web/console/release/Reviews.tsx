@@ -67,7 +67,7 @@ function Group({
                 </td>
                 <td>
                   {address &&
-                    [address.recipient, address.phone, address.line1, address.line2]
+                    [address.recipient, address.phone, address.line1, address.line2, address.town]
                       .filter(Boolean)
                       .join(", ")}
                 </td>

@@ -1,91 +1,42 @@
 import { useState } from "preact/hooks";
-import { countryName } from "../../common/address";
 import type { Api } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
-import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
 import { textOf } from "../textOf";
 import {
   AllLanguages,
   Check,
-  Choice,
-  countryOptions,
   DAY,
   DurationField,
   durationOf,
   EditButton,
+  listOf,
 } from "./controls";
+import { DeliveryFields, deliveryOf } from "./DeliveryFields";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import type { Settings } from "./values";
 
 const words = text.settings;
 
-/** The settings for delivery, with its cost and countries, and for pick-up in stores. */
+/** The settings for delivery, with its zones and prices, and for pick-up in stores. */
 export const DeliverySettingsPage = () => (
   <SettingsBoard title={text.areas.deliverySettings}>
     {(latest) => (
       <>
-        <SettingsForm latest={latest} section="DELIVERY" span={5} valueOf={deliveryOf}>
+        <SettingsForm
+          latest={latest}
+          section="DELIVERY"
+          valueOf={(fields) => deliveryOf(fields, latest.view.settings.delivery)}
+        >
           {({ delivery }) => <DeliveryFields delivery={delivery} all={latest.view.countries} />}
         </SettingsForm>
-        <SettingsForm latest={latest} section="PICKUP" span={7} valueOf={pickupOf}>
+        <SettingsForm latest={latest} section="PICKUP" valueOf={pickupOf}>
           {({ pickup }) => <PickupFields pickup={pickup} />}
         </SettingsForm>
       </>
     )}
   </SettingsBoard>
 );
-
-/** Splits the comma-separated value of a hidden field into its items. */
-const listOf = (field: string | undefined) => (field ? field.split(",") : []);
-
-const deliveryOf = ({ offered, cost, freeFrom, countries }: Fields) => ({
-  offered: offered !== undefined,
-  cost: amountOf(cost!),
-  freeFrom: freeFrom ? amountOf(freeFrom) : undefined,
-  countries: listOf(countries),
-});
-
-function DeliveryFields({ delivery, all }: { delivery: Settings["delivery"]; all: string[] }) {
-  const labels = words.fields.DELIVERY;
-  const [countries, setCountries] = useState(delivery.countries);
-  const others = countryOptions(all.filter((code) => !countries.includes(code)));
-  const amount = (name: "cost" | "freeFrom") => ({
-    name,
-    label: labels[name],
-    initial: delivery[name],
-  });
-  return (
-    <>
-      <Check name="offered" isChecked={delivery.offered}>
-        {labels.offered}
-      </Check>
-      <MoneyField {...amount("cost")} hint={words.forNewOrders} required />
-      <MoneyField {...amount("freeFrom")} hint={words.freeFromHint} />
-      <input type="hidden" name="countries" value={countries.join()} />
-      <Choice
-        label={labels.countries}
-        options={[["", words.addCountry], ...others]}
-        value=""
-        onChange={({ currentTarget: { value } }) => value && setCountries([...countries, value])}
-      />
-      <div class="row">
-        {countries.length === 0 && <p class="soft">{words.toAllCountries}</p>}
-        {countries.map((code) => (
-          <EditButton
-            key={code}
-            onClick={() => setCountries(countries.filter((it) => it !== code))}
-          >
-            {countryName(code)}{" "}
-            <span role="img" aria-label={words.remove}>
-              ×
-            </span>
-          </EditButton>
-        ))}
-      </div>
-    </>
-  );
-}
 
 const pickupOf = (fields: Fields) => ({
   offered: "offered" in fields,

@@ -55,6 +55,17 @@ const versions = (of: ByLanguage) =>
 const storeInWords = ({ name, address, hours, licence, closed }: Api["PickupStore"]) =>
   `${versions(name)} (${[versions(address), versions(hours), licence, closed && words.closed].filter(Boolean).join("; ")})`;
 
+function zoneInWords({ name, countries, postalCodes, prices, freeFrom }: Api["DeliveryZone"]) {
+  const parts = [
+    [...countries.map(countryName), ...postalCodes].join(", ") || words.zones.otherCountries,
+    ...prices.map(({ upTo, cost }) =>
+      upTo ? words.zones.price({ count: upTo, cost: money(cost) }) : money(cost),
+    ),
+    freeFrom !== undefined && `${words.fields.DELIVERY.freeFrom} ${money(freeFrom)}`,
+  ];
+  return `${name} (${parts.filter(Boolean).join("; ")})`;
+}
+
 function inWords(field: string, value: unknown): string {
   if (value === undefined) return words.none;
   if (typeof value === "boolean") return value ? words.yes : words.no;
@@ -71,6 +82,8 @@ function inWords(field: string, value: unknown): string {
       return countryName(value as string);
     case "countries":
       return (value as string[]).map(countryName).join(", ") || words.allCountries;
+    case "zones":
+      return (value as Api["DeliveryZone"][]).map(zoneInWords).join(", ") || words.none;
     case "stores":
       return (value as Api["PickupStore"][]).map(storeInWords).join(", ") || words.none;
     case "intro":

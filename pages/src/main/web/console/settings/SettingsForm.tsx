@@ -134,13 +134,20 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
 /** Names the fields that the API has refused, with advice where the form's own checks give none. */
 function Refusal({ of: problem, section }: { of: Problem | undefined; section: SectionName }) {
   if (!problem?.errors) return <Failure of={problem} />;
-  const advice: Record<string, string> = words.advice;
-  const fields = new Set(problem.errors.map(({ field }) => field.split(/[.[]/)[1] ?? field));
+  const sentences = new Set(problem.errors.map(({ field }) => adviceFor(section, field)));
   return (
     <p class="notice danger" role="alert">
-      {[...fields]
-        .map((name) => advice[name] ?? words.check({ label: labelOf(section, name) }))
-        .join(" ")}
+      {[...sentences].join(" ")}
     </p>
   );
+}
+
+/** @param field a path such as `value.cost` or `value.zones[0].prices` */
+function adviceFor(section: SectionName, field: string) {
+  const [, name = field, index, part = ""] = field.split(/[.[\]]+/);
+  const ofZone: Record<string, string> = words.zones.advice;
+  if (name === "zones" && ofZone[part])
+    return `${words.zones.zone({ number: Number(index) + 1 })}: ${ofZone[part]}`;
+  const advice: Record<string, string> = words.advice;
+  return advice[name] ?? words.check({ label: labelOf(section, name) });
 }

@@ -5,6 +5,7 @@ import { Field } from "../../common/Field";
 import { secondsOf } from "../../common/format";
 import { language, languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
+import { text } from "../text";
 
 type CheckProps = { name: string; isChecked: boolean; children: ComponentChildren };
 
@@ -64,6 +65,52 @@ export const countryOptions = (codes: string[]) =>
   codes
     .map((code): Option => [code, countryName(code)])
     .sort((a, b) => a[1].localeCompare(b[1], language));
+
+/** Splits the comma-separated value of a field into its items. */
+export const listOf = (field: string | undefined) =>
+  field
+    ?.split(",")
+    .map((it) => it.trim())
+    .filter(Boolean) ?? [];
+
+type CountriesProps = {
+  name: string;
+  label: string;
+  all: string[];
+  chosen: string[];
+  ifNone: string;
+};
+
+/** A list of countries, as a field that `listOf` reads. */
+export function Countries({ name, label, all, chosen, ifNone }: CountriesProps) {
+  const [countries, setCountries] = useState(chosen);
+  const others = countryOptions(all.filter((code) => !countries.includes(code)));
+  return (
+    <>
+      <input type="hidden" name={name} value={countries.join()} />
+      <Choice
+        label={label}
+        options={[["", text.settings.addCountry], ...others]}
+        value=""
+        onChange={({ currentTarget: { value } }) => value && setCountries([...countries, value])}
+      />
+      <div class="row">
+        {countries.length === 0 && <p class="soft">{ifNone}</p>}
+        {countries.map((code) => (
+          <EditButton
+            key={code}
+            onClick={() => setCountries(countries.filter((it) => it !== code))}
+          >
+            {countryName(code)}{" "}
+            <span role="img" aria-label={text.settings.remove}>
+              ×
+            </span>
+          </EditButton>
+        ))}
+      </div>
+    </>
+  );
+}
 
 type TextProps = {
   name: string;

@@ -37,7 +37,7 @@ export function AwaitingPayment({
   // Orders from releases and queues had no checkout, so the customer chooses pick-up or delivery
   // here.
   const form = useRef<HTMLFormElement>(null);
-  const { deliveryCost, fields } = useFulfilmentChoice(form, order.subtotal, !order.fulfilment);
+  const { deliveryCost, fields } = useFulfilmentChoice(form, order, !order.fulfilment);
   const total = fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total;
 
   useEffect(() => {

@@ -11,7 +11,7 @@ import type { OrderProps } from "./OrderProps";
 export function ChangeFulfilment({ order, reload }: OrderProps) {
   const [isOpen, setOpen] = useState(false);
   const form = useRef<HTMLFormElement>(null);
-  const { fields } = useFulfilmentChoice(form, order.subtotal, isOpen);
+  const { fields } = useFulfilmentChoice(form, order, isOpen);
   const { isBusy, problem, run } = useAction();
   const save = async () => {
     if (!form.current?.reportValidity()) return;

@@ -59,7 +59,8 @@ function Status({
   const opensAt = openingOf(event);
   const secondsLeft = useSecondsLeft(opensAt);
   const price = (event.price ?? wine.price) * quantity;
-  const total = price + useDeliveryCost(price);
+  const delivery = useDeliveryCost(price);
+  const total = price + delivery.cost;
   const text = messages.release;
   // An entry is often refused as sold out before the release's new status arrives. The page then
   // treats the release as sold out until the next status arrives.
@@ -124,7 +125,9 @@ function Status({
           {isLoggedIn() ? text.lottery.enter : messages.layout.signIn}
         </button>
         {choice}
-        <p class="soft">{text.lottery.sameChance({ price: money(total) })}</p>
+        <p class="soft">
+          {text.lottery.sameChance({ price: money(total) })} {delivery.note}
+        </p>
       </StatusPanel>
     );
   }
@@ -157,7 +160,9 @@ function Status({
       </button>
       {choice}
       <Tally count={event.remaining} of={event.quantity} />
-      <p class="soft">{text.oneClick({ price: money(total) })}</p>
+      <p class="soft">
+        {text.oneClick({ price: money(total) })} {delivery.note}
+      </p>
     </StatusPanel>
   );
 }

@@ -99,11 +99,50 @@ class DeliveryPagesIT {
 
         button(page, "Send it to another country").click();
         field(page, "Country").selectOption("HK");
+        field(page, "Town").fill("Central");
 
         assertThat(field(page, "Postal code")).hasCount(0);
         assertThat(field(page, "Find your address")).hasCount(0);
-        assertThat(order(page)).contains("country=HK").doesNotContain("04524");
-        assertThat(page.getByText("1 Queen's Road, Hong Kong")).isVisible();
+        assertThat(order(page)).contains("country=HK", "town=Central").doesNotContain("04524");
+        assertThat(page.getByText("1 Queen's Road, Central, Hong Kong")).isVisible();
+    }
+
+    @Test
+    void the_price_follows_the_place_and_the_bottles_and_a_place_without_a_zone_is_refused(
+            Page page) {
+        shop.stores.hasZones = true;
+        remember();
+        checkOut(page);
+        assertThat(button(page, "Order for 253,000 won")).isVisible();
+
+        field(page, "Postal code").fill("");
+        assertThat(page.getByText("The final cost depends on your address")).isVisible();
+        field(page, "Postal code").fill("63122");
+        assertThat(button(page, "Order for 256,000 won")).isVisible();
+        button(page, "One more").click();
+        assertThat(page.getByText("Delivery costs 12,000 won")).isVisible();
+
+        button(page, "Send it to another country").click();
+        field(page, "Country").selectOption("FR");
+        field(page, "Town").fill("Ceyrat");
+        assertThat(page.getByText("We do not send wine to this place")).isVisible();
+        assertThat(page.locator("input:invalid")).hasAttribute("name", "postalCode");
+
+        field(page, "Country").selectOption("KR");
+        button(page, "Order for 462,000 won").click();
+        assertThat(page.getByText("1 Home-ro, 63122")).isVisible();
+    }
+
+    @Test
+    void an_order_without_a_checkout_shows_the_price_of_its_zone_before_it_is_paid(Page page) {
+        shop.stores.hasZones = true;
+        open(page, "/orders/" + FakeShop.UNPAID);
+
+        field(page, "Delivery or pick-up").selectOption("DELIVERY");
+        search(page, "세종대로 110");
+        page.getByText("110 Sejong-daero, Jung-gu").click();
+
+        assertThat(button(page, "Pay 456,000 won")).isVisible();
     }
 
     @Test

@@ -53,6 +53,9 @@ final class FakeDeliveries {
                 .GET("/api/addresses", _ -> json(earlier))
                 .GET("/api/addresses/rules", _ -> json(RULES))
                 .POST("/api/addresses/searches", FakeDeliveries::search)
+                .POST(
+                        "/api/addresses/quotes",
+                        request -> request.bodyToMono(OBJECT).flatMap(FakeDeliveries::deliveryCost))
                 .DELETE("/api/addresses/{id}", this::forget)
                 .GET("/api/carriers", _ -> json(List.of("CJ대한통운")))
                 .PUT("/api/orders/{id}/address", this::changeAddress)
@@ -94,6 +97,21 @@ final class FakeDeliveries {
                                         "https://carrier.test/" + it))
                         .toList();
         return Map.of("carrier", carrier, "trackingNumber", numbers.getFirst(), "parcels", parcels);
+    }
+
+    /// A bottle costs 3,000 in Korea and twice that on Jeju. The fake's orders have two bottles.
+    private static Mono<ServerResponse> deliveryCost(Map<String, Object> query) {
+        if (!FakeShop.text(query, "country").equals("KR")) {
+            return problem(HttpStatus.CONFLICT, "COUNTRY_NOT_SERVED");
+        }
+        int bottles = query.get("bottles") instanceof Integer number ? number : 2;
+        return json(
+                Map.of(
+                        "cost",
+                        bottles
+                                * (FakeShop.text(query, "postalCode").startsWith("63")
+                                        ? 6_000
+                                        : 3_000)));
     }
 
     private static Mono<ServerResponse> search(ServerRequest request) {

@@ -206,6 +206,7 @@ final class FakeShop {
     /// Resets the shop to its initial data.
     void open() {
         stores.isEmpty = false;
+        stores.hasZones = false;
         passkeys.reset();
         providers.reset();
         office.open();

@@ -30,13 +30,24 @@ final class FakeStores {
                             false));
 
     volatile boolean isEmpty;
+    volatile boolean hasZones;
 
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
                 .GET("/api/stores", _ -> json(isEmpty ? List.of() : STORES))
                 .GET(
                         "/api/fulfilment",
-                        _ -> json(Map.of("pickup", true, "delivery", true, "deliveryCost", 0)))
+                        _ ->
+                                json(
+                                        Map.of(
+                                                "pickup",
+                                                true,
+                                                "delivery",
+                                                true,
+                                                "deliveryCost",
+                                                0,
+                                                "deliveryVaries",
+                                                hasZones)))
                 .build();
     }
 

@@ -40,7 +40,9 @@ class SettingsPagesIT {
         var delivery = section(page, "Delivery");
         delivery.getByLabel("Delivery cost").fill("4000");
         shop.settings.save(
-                "Lee", "delivery", Map.of("offered", true, "cost", 2_500, "countries", List.of()));
+                "Lee",
+                "delivery",
+                Map.of("offered", true, "cost", 2_500, "countries", List.of(), "zones", List.of()));
 
         click(delivery, "Save");
         assertThat(delivery.getByRole(AriaRole.ALERT)).containsText("Lee changed these settings");
@@ -80,6 +82,34 @@ class SettingsPagesIT {
                             "all countries → South Korea",
                             "Delivery cost: 0 won → 2,500 won"
                         });
+    }
+
+    @Test
+    void zones_are_saved_with_their_postal_codes_and_their_prices_by_bottles(Page page) {
+        StorefrontIT.logIn(page, address);
+        page.navigate(address + "/console/settings/delivery");
+        var delivery = section(page, "Delivery");
+
+        click(delivery, "Add a zone");
+        delivery.getByLabel("Name of the zone").fill("World");
+        delivery.getByLabel("Delivery cost").fill("40000");
+        click(delivery, "Add a zone");
+        var islands = delivery.locator("fieldset").nth(1);
+        islands.getByLabel("Name of the zone").fill("Islands");
+        islands.getByLabel("Countries").selectOption("KR");
+        islands.getByLabel("Postal codes").fill("63, 40200..40240,");
+        islands.getByLabel("Up to this many bottles").fill("6");
+        islands.getByLabel("Delivery cost").fill("6000");
+        click(islands, "Add a price");
+        islands.getByLabel("Delivery cost").nth(1).fill("9000");
+        click(delivery, "Save");
+
+        assertThat(delivery).containsText("Last changed by Kim");
+        assertThat(islands.getByLabel("Postal codes")).hasValue("63, 40200..40240");
+        page.navigate(address + "/console/settings/history");
+        assertThat(page.locator("tbody tr"))
+                .containsText(
+                        "World (all other countries; 40,000 won), Islands (South Korea, 63, 40200..40240; 6,000 won for up to 6 bottles; 9,000 won)");
     }
 
     private static Locator section(Page page, String name) {

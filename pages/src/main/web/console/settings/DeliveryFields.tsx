@@ -1,0 +1,167 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { Field, type Fields } from "../../common/Field";
+import { freshKey } from "../../common/postOnce";
+import { amountOf, MoneyField } from "../MoneyField";
+import { text } from "../text";
+import { Check, Countries, EditButton, listOf } from "./controls";
+import type { Settings } from "./values";
+
+const words = text.settings;
+const labels = words.fields.DELIVERY;
+
+const ZONES_MAX = 30;
+const PRICES_MAX = 12;
+
+type Delivery = Settings["delivery"];
+type Price = Partial<Api["DeliveryPrice"]>;
+type Zone = Partial<Omit<Api["DeliveryZone"], "prices">> & { prices: Price[] };
+
+const optionalAmount = (typed: string | undefined) => (typed ? amountOf(typed) : undefined);
+
+/** Reads the form. With zones it has no fields for the flat price, which then stays as saved. */
+export function deliveryOf(fields: Fields, saved: Delivery) {
+  const offered = "offered" in fields;
+  const zones = listOf(fields["zones"]).map((zone) => ({
+    name: fields[`${zone}.name`]!,
+    countries: listOf(fields[`${zone}.countries`]),
+    postalCodes: listOf(fields[`${zone}.postalCodes`]),
+    prices: listOf(fields[`${zone}.prices`]).map((price) => ({
+      upTo: Number(fields[`${price}.upTo`]) || undefined,
+      cost: amountOf(fields[`${price}.cost`]!),
+    })),
+    freeFrom: optionalAmount(fields[`${zone}.freeFrom`]),
+  }));
+  if (zones.length > 0) return { ...saved, offered, zones };
+  return {
+    offered,
+    cost: amountOf(fields["cost"]!),
+    freeFrom: optionalAmount(fields["freeFrom"]),
+    countries: listOf(fields["countries"]),
+    zones,
+  };
+}
+
+/** Holds rows that can be added and removed. The names of a row's fields begin with its id. */
+function useRows<T>(name: string, initial: T[]) {
+  const [rows, setRows] = useState(() => initial.map((value) => ({ id: freshKey(), value })));
+  return {
+    rows,
+    ids: <input type="hidden" name={name} value={rows.map(({ id }) => id).join()} />,
+    add: (value: T) => setRows([...rows, { id: freshKey(), value }]),
+    remove: (id: string) => setRows(rows.filter((row) => row.id !== id)),
+  };
+}
+
+/** The fields for one flat price, or for zones with their prices by the number of bottles. */
+export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: string[] }) {
+  const { rows, ids, add, remove } = useRows<Zone>("zones", delivery.zones);
+  // The first zone takes over the flat price, so that adding it does not refuse any place yet.
+  const addZone = () =>
+    add(rows.length > 0 ? { prices: [{}] } : { ...delivery, prices: [{ cost: delivery.cost }] });
+  return (
+    <>
+      <Check name="offered" isChecked={delivery.offered}>
+        {labels.offered}
+      </Check>
+      {rows.length === 0 && (
+        <>
+          <MoneyField
+            name="cost"
+            label={labels.cost}
+            initial={delivery.cost}
+            hint={words.forNewOrders}
+            required
+          />
+          <MoneyField
+            name="freeFrom"
+            label={labels.freeFrom}
+            initial={delivery.freeFrom}
+            hint={words.freeFromHint}
+          />
+          <Countries
+            name="countries"
+            label={labels.countries}
+            all={all}
+            chosen={delivery.countries}
+            ifNone={words.toAllCountries}
+          />
+        </>
+      )}
+      <p class="soft">{rows.length > 0 ? words.zones.rule : words.zones.offer}</p>
+      {ids}
+      {rows.map(({ id, value: zone }, index) => (
+        <fieldset key={id} class="stack store">
+          <legend>{words.zones.zone({ number: index + 1 })}</legend>
+          <Field
+            name={`${id}.name`}
+            label={words.zones.name}
+            maxLength={40}
+            defaultValue={zone.name}
+            required
+          />
+          <Countries
+            name={`${id}.countries`}
+            label={words.zones.countries}
+            all={all}
+            chosen={zone.countries ?? []}
+            ifNone={words.zones.noCountry}
+          />
+          <Field
+            name={`${id}.postalCodes`}
+            label={words.zones.postalCodes}
+            hint={words.zones.postalCodesHint}
+            defaultValue={zone.postalCodes?.join(", ")}
+          />
+          <Prices name={`${id}.prices`} prices={zone.prices} />
+          <MoneyField
+            name={`${id}.freeFrom`}
+            label={labels.freeFrom}
+            initial={zone.freeFrom}
+            hint={words.freeFromHint}
+          />
+          <div class="row">
+            <EditButton onClick={() => remove(id)}>{words.zones.remove}</EditButton>
+          </div>
+        </fieldset>
+      ))}
+      {rows.length < ZONES_MAX && (
+        <div class="row">
+          <EditButton onClick={addZone}>{words.zones.add}</EditButton>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Prices({ name, prices }: { name: string; prices: Price[] }) {
+  const { rows, ids, add, remove } = useRows(name, prices);
+  const last = rows.at(-1)!.id;
+  return (
+    <>
+      {ids}
+      {rows.map(({ id, value: { upTo, cost } }) => (
+        <div key={id} class="side-by-side">
+          <Field
+            name={`${id}.upTo`}
+            label={words.zones.upTo}
+            type="number"
+            min={1}
+            defaultValue={upTo?.toString()}
+            required={id !== last}
+          />
+          <MoneyField name={`${id}.cost`} label={labels.cost} initial={cost} required />
+        </div>
+      ))}
+      <p class="soft">{words.zones.pricesHint}</p>
+      <div class="row">
+        {rows.length < PRICES_MAX && (
+          <EditButton onClick={() => add({})}>{words.zones.addPrice}</EditButton>
+        )}
+        {rows.length > 1 && (
+          <EditButton onClick={() => remove(last)}>{words.zones.removePrice}</EditButton>
+        )}
+      </div>
+    </>
+  );
+}

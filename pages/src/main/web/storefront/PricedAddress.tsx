@@ -1,0 +1,66 @@
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { AddressFields } from "../common/AddressFields";
+import type { Api } from "../common/api";
+import { Failure } from "../common/Failure";
+import { repeatWhileAway } from "../common/postOnce";
+import { call } from "../common/session";
+import { useAction } from "../common/useAction";
+import { messages } from "../messages";
+import { delivery as text } from "../messages/later";
+import type { AddressProps, Pricing } from "./addressSlot";
+
+/** The milliseconds without a change after which the price is asked for. */
+const TYPING_PAUSE = 300;
+
+/** The fields of an address. With `pricing`, they also find out what the delivery there costs. */
+export const PricedAddress = ({ pricing }: AddressProps) => (
+  <AddressFields
+    forPlace={(place) => {
+      if (!pricing) return null;
+      const { goods, onQuote } = pricing;
+      const query = { ...place, ...("id" in goods ? { orderId: goods.id } : goods) };
+      return (
+        <Quote key={JSON.stringify([query, goods.subtotal])} query={query} onQuote={onQuote} />
+      );
+    }}
+  />
+);
+
+/**
+ * Asks for one price. A change of the place or the goods replaces this component, so a late answer
+ * to an earlier question is never shown.
+ */
+function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["DeliveryQuery"] }) {
+  const [quote, setQuote] = useState<Api["DeliveryQuote"]>();
+  const { problem, run } = useAction();
+  const element = useRef<HTMLDivElement>(null);
+  const isRefused = problem?.code === "COUNTRY_NOT_SERVED";
+  const send = () => call("POST", "/api/addresses/quotes", { body: query });
+  const ask = () => void run(async () => setQuote(await repeatWhileAway(send)));
+
+  useEffect(() => {
+    const timer = setTimeout(ask, TYPING_PAUSE);
+    return () => clearTimeout(timer);
+  }, []);
+
+  useLayoutEffect(() => {
+    onQuote(quote);
+    if (quote) return () => onQuote(undefined);
+    // The form is invalid without a price, so that no customer orders before they have seen it.
+    const name = query.postalCode ? "postalCode" : "line1";
+    const field = element.current!.closest("form")!.elements.namedItem(name) as HTMLInputElement;
+    field.setCustomValidity(isRefused ? messages.problems.COUNTRY_NOT_SERVED : text.notPriced);
+    return () => field.setCustomValidity("");
+  }, [quote, isRefused]);
+
+  return (
+    <div ref={element} hidden={!problem}>
+      <Failure of={problem} />
+      {!isRefused && (
+        <button class="link" type="button" onClick={ask}>
+          {text.priceAgain}
+        </button>
+      )}
+    </div>
+  );
+}
