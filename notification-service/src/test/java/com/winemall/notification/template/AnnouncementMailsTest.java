@@ -141,7 +141,7 @@ class AnnouncementMailsTest {
 
         assertThat(test.kind()).isEqualTo(MailKind.ANNOUNCEMENT_TEST);
         assertThat(test.html())
-                .isEqualTo(write(RELEASE, Language.KOREAN).html().replace("Jane", "○○○"));
+                .isEqualTo(write(RELEASE, Language.KOREAN).html().replaceFirst("Jane", "○○○"));
     }
 
     @ParameterizedTest
@@ -152,7 +152,8 @@ class AnnouncementMailsTest {
 
         assertThat(writer.preview(RELEASE, language).text())
                 .contains("○○○")
-                .isEqualTo(sent.replace("Jane", "○○○").replace(UNSUBSCRIBE, SHOP + "/notices"));
+                .isEqualTo(
+                        sent.replaceFirst("Jane", "○○○").replace(UNSUBSCRIBE, SHOP + "/notices"));
     }
 
     @Test
