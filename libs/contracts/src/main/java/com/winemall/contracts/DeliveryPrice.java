@@ -7,6 +7,5 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param upTo the most bottles that it holds; absent for any number
 /// @param cost in minor units
-
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DeliveryPrice(@Nullable Integer upTo, long cost) {}

@@ -225,7 +225,7 @@ final class Samples {
                         Duration.ofMinutes(30),
                         LATER,
                         AT,
-                        null,
+                        DeliveryRate.flat(3_000, null),
                         "Asia/Seoul"));
         add(Topics.ORDER_EVENTS, new OrderEvent.PaymentPageOpened(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT, LATER));

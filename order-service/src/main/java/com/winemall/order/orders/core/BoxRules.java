@@ -87,7 +87,7 @@ public record BoxRules(Order order, OrderBatch batch) {
             for (var other : others) {
                 other.handover().changeAddress(wanted);
                 if (other.status() == OrderStatus.PREPARING) {
-                    batch.publish(OrderEvents.addressChanged(other, byStaff));
+                    batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
                 }
             }
         }

@@ -86,7 +86,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.ZoneIsFixed();
         }
         order.handover().changeAddress(wanted);
-        return isPaid ? done(OrderEvents.addressChanged(order, byStaff)) : new Outcome.Done(order);
+        return isPaid
+                ? done(OrderEvents.addressChanged(order, byStaff, batch.settings))
+                : new Outcome.Done(order);
     }
 
     /// An address can be corrected within its country, even if the shop has stopped sending there.

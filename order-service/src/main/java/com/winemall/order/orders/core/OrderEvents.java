@@ -91,12 +91,20 @@ final class OrderEvents {
         return new PaymentAuthorized(order.id(), order.version(), order.updatedAt());
     }
 
-    private static @Nullable String deliveryAddress(Order order) {
+    /// Names the country unless it is the shop's own.
+    private static @Nullable String deliveryAddress(Order order, OrderSettings settings) {
         var address = order.fulfilment() == null ? null : order.fulfilment().address();
-        return address == null ? null : (address.lines() + " " + address.postalCode()).strip();
+        if (address == null) {
+            return null;
+        }
+        var text = (address.lines() + " " + address.postalCode()).strip();
+        return address.country().equals(settings.law().country())
+                ? text
+                : text + ", " + address.country();
     }
 
-    static OrderPaid paid(Order order, FulfilmentSettings fulfilment) {
+    static OrderPaid paid(Order order, OrderSettings settings) {
+        var fulfilment = settings.fulfilment();
         var wanted = order.fulfilment();
         var store =
                 wanted == null || wanted.storeId() == null
@@ -111,7 +119,7 @@ final class OrderEvents {
                         store == null ? null : store.address(),
                         wanted != null && wanted.type() == Fulfilment.Type.DELIVERY,
                         order.checkout().termsVersion(),
-                        deliveryAddress(order),
+                        deliveryAddress(order, settings),
                         order.replaces(),
                         order.conditions().withdrawalDays());
         return new OrderPaid(
@@ -219,14 +227,14 @@ final class OrderEvents {
                 order.id(), order.version(), dispute.amount(), inFull, order.updatedAt());
     }
 
-    static OrderEvent addressChanged(Order order, boolean byStaff) {
+    static OrderEvent addressChanged(Order order, boolean byStaff, OrderSettings settings) {
         return new OrderEvent.AddressChanged(
                 order.id(),
                 order.version(),
                 order.customerId(),
                 byStaff,
                 order.updatedAt(),
-                Objects.requireNonNull(deliveryAddress(order)));
+                Objects.requireNonNull(deliveryAddress(order, settings)));
     }
 
     /// @param corrected whether the customer was told another carrier or number before

@@ -215,7 +215,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.payments.put(payment.captured(batch.now));
         order.markPaid(payment.test());
         batch.paid.add(order);
-        batch.publish(OrderEvents.paid(order, batch.settings.fulfilment()));
+        batch.publish(OrderEvents.paid(order, batch.settings));
         new BillingRules(order, batch).repriceBox();
     }
 

@@ -50,7 +50,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
                         .filter(it -> it.quantity() > 0)
                         .map(LineItem::priced)
                         .toList();
-        var present = OrderEvents.paid(order, batch.settings.fulfilment()).purchase();
+        var present = OrderEvents.paid(order, batch.settings).purchase();
         return new OrderPaid(
                 order.id(),
                 order.version(),

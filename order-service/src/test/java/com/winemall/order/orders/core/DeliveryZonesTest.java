@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Tariff;
@@ -89,6 +90,20 @@ class DeliveryZonesTest {
 
         assertThat(move(second, JEJU, false)).isEqualTo(new Outcome.ZoneIsFixed());
         assertThat(first.order.fulfilment()).isEqualTo(SEOUL);
+    }
+
+    @Test
+    void the_address_for_mails_has_the_town_and_a_foreign_country() {
+        var address =
+                new Fulfilment.Address("Kim", "01", "69002", "1 rue Sala", null, "Lyon", "FR");
+
+        var it =
+                StoredOrder.anOrder(Fulfilment.delivery(address))
+                        .after(StoredOrder.completed(2, 0, 3_000))
+                        .paid();
+
+        assertThat(it.event(OrderEvent.OrderPaid.class).purchase().deliveryAddress())
+                .isEqualTo("1 rue Sala, Lyon 69002, FR");
     }
 
     private static StoredOrder unpaid(Fulfilment wanted, long deliveryCost) {
