@@ -148,6 +148,10 @@ class BalancesIT {
 
         shop.customer.post(added, "cancellation").expect(202);
         shop.awaitRefunds(added, "REFUNDED");
+        // A payment is compared with the provider only after the grace period.
+        plant(
+                "update payment set updated_at = now() - interval '15 seconds' where order_id = ?",
+                added);
 
         assertThat(balanceOf(first)).isEqualTo(new Balance(79_000, 0, 79_000));
         assertThat(balanceOf(added)).isEqualTo(new Balance(3_000, 0, 3_000));

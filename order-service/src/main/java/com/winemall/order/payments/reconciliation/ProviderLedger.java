@@ -5,9 +5,11 @@ import com.winemall.audit.Check;
 import com.winemall.audit.Comparison;
 import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
@@ -68,6 +70,7 @@ class ProviderLedger implements Comparison {
                     Comparator.comparing(LedgerEntry::money)
                             .thenComparingLong(LedgerEntry::refunded));
 
+    private final Orders orders;
     private final LostPeriods lostPeriods;
     private final PaymentProvider provider;
     private final Payments payments;
@@ -80,6 +83,7 @@ class ProviderLedger implements Comparison {
     private final Clock clock;
 
     ProviderLedger(
+            Orders orders,
             LostPeriods lostPeriods,
             PaymentProvider provider,
             Payments payments,
@@ -90,6 +94,7 @@ class ProviderLedger implements Comparison {
             Supplier<PaymentMode> mode,
             ReconciliationSettings settings,
             Clock clock) {
+        this.orders = orders;
         this.lostPeriods = lostPeriods;
         this.provider = provider;
         this.payments = payments;
@@ -213,7 +218,7 @@ class ProviderLedger implements Comparison {
         }
         // The refunds are read before the provider is asked, because one may be confirmed between
         // the two reads.
-        long notRefunded = notRefundedByProvider(order);
+        long notRefunded = keptForBox(order) + notRefundedByProvider(order);
         var latest =
                 find(chargeOf(order, payment, reference))
                         .map(intent -> intent.entry(order).withReference(intent.reference()))
@@ -227,6 +232,10 @@ class ProviderLedger implements Comparison {
         return isLeftToRefunds
                 ? Optional.empty()
                 : PaymentDifference.between(order, payment, latest, mode.get());
+    }
+
+    private long keptForBox(OrderId order) {
+        return orders.find(order).map(Order::keptForBox).orElse(0L);
     }
 
     /// Returns the sum of an order's refunds that the provider has not paid out: those that are
