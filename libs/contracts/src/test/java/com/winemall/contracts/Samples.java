@@ -381,6 +381,11 @@ final class Samples {
                 new OrderEvent.WithdrawalRequested(ORDER, 7, CUSTOMER, returned, AT));
         add(
                 Topics.ORDER_EVENTS,
+                "damaged",
+                new OrderEvent.WithdrawalRequested(
+                        ORDER, 7, CUSTOMER, returned, AT, ReturnReason.DAMAGED));
+        add(
+                Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalEnded(
                         ORDER, 7, CUSTOMER, returned, true, "It was opened.", AT));
         add(
@@ -827,6 +832,7 @@ final class Samples {
                         AT,
                         45_000L,
                         true));
+
         add(
                 Topics.ORDER_EVENTS,
                 "less",
@@ -842,7 +848,9 @@ final class Samples {
                         PRICED_LINES,
                         List.of(),
                         45_000L,
-                        3_000L));
+                        3_000L,
+                        2_000L,
+                        PRICED_LINES));
         add(
                 Topics.ORDER_EVENTS,
                 "extended",

@@ -40,7 +40,7 @@ class BoxController {
         this.orders = orders;
     }
 
-    /// The order gets the other order's address, and has no delivery cost.
+    /// The order gets the other order's address, and pays only what it adds to the delivery.
     @Operation(summary = "Add an unpaid order to a paid one that is not packed yet")
     @PutMapping
     OrderView add(Caller caller, @PathVariable UUID id, @Valid @RequestBody BoxChoice body) {

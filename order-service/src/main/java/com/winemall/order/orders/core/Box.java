@@ -59,6 +59,9 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// Returns what the paid orders owe for their delivery together. As with a coupon, keeping
     /// fewer units never costs more than keeping more of them would.
     private long delivery() {
+        if (tariff(kept()) == 0) {
+            return 0;
+        }
         long wines = paid().mapToLong(BoxMember::price).sum();
         long cheapest =
                 Selection.combinations(paid().map(BoxMember::alternatives)).stream()

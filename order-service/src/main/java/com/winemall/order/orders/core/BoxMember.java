@@ -71,7 +71,10 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
     /// Returns the price of the wines before the goodwill for the whole order. Keeping fewer units
     /// never costs more than keeping more of them would.
     long price() {
-        return alternatives().stream().mapToLong(Selection::price).min().orElseThrow();
+        var kept = kept();
+        return kept.counted() >= basis.couponMinimum() || kept.price() == 0
+                ? kept.price()
+                : alternatives().stream().mapToLong(Selection::price).min().orElseThrow();
     }
 
     boolean hasCouponLapsed() {

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryPrice;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
@@ -86,6 +88,38 @@ class BoxRulesTest {
         second.cancel(StoredOrder.BY_CUSTOMER, StoredOrder.BAROLO, 1);
 
         assertThat(second.order.bill().total()).isEqualTo(60_000);
+    }
+
+    @Test
+    void a_cancelled_order_pays_the_delivery_that_it_had_made_free_until_the_box_is_empty() {
+        add(second, first);
+        second.paid();
+        assertThat(first.payment.refunded()).isEqualTo(3_000);
+
+        second.cancelled().answered(new PaymentProvider.RefundDue(80_000));
+        assertThat(Owed.of(List.of(first.order, second.order)).values())
+                .map(Owed::amount)
+                .containsExactlyInAnyOrder(80_000L, 3_000L);
+        first.cancelled();
+
+        assertThat(second.refunds.values()).map(Refund::amount).containsExactly(77_000L, 3_000L);
+        assertThat(second.order.keptForBox()).isZero();
+    }
+
+    @Test
+    void an_added_order_pays_for_the_larger_parcel_and_gets_that_back_when_the_box_shrinks() {
+        var rate =
+                new DeliveryRate(
+                        null,
+                        List.of(new DeliveryPrice(5, 3_000), new DeliveryPrice(12, 5_000)),
+                        null);
+        first.then(it -> it.order().setDeliveryRate(rate));
+        add(second, first);
+        assertThat(second.paid().payment.amount()).isEqualTo(82_000);
+
+        second.cancel(BY_CUSTOMER, StoredOrder.BAROLO, 1);
+
+        assertThat(second.payment.refunded()).isEqualTo(22_000);
     }
 
     @Test

@@ -30,7 +30,13 @@ class WithdrawalEventsTest {
         var id = withdraw();
         assertThat(stored.batch.events())
                 .containsExactly(
-                        new WithdrawalRequested(ID, version + 1, CUSTOMER, ONE_BOTTLE, NOON));
+                        new WithdrawalRequested(
+                                ID,
+                                version + 1,
+                                CUSTOMER,
+                                ONE_BOTTLE,
+                                NOON,
+                                ReturnReason.CHANGED_MIND));
 
         stored.then(it -> it.withdrawals().refuse(id, "It was opened."));
 
