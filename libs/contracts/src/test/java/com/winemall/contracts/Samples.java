@@ -250,8 +250,8 @@ final class Samples {
                 paid(
                         new Purchase(
                                 PRICED_LINES,
-                                50_000,
-                                null,
+                                53_000,
+                                3_000L,
                                 null,
                                 null,
                                 true,
