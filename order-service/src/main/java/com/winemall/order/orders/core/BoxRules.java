@@ -141,9 +141,7 @@ public record BoxRules(Order order, OrderBatch batch) {
                 && order.status() == OrderStatus.PREPARING
                 && !order.handover().isAddedToBox()
                 && batch.othersInBoxOf(order).stream()
-                        .anyMatch(it ->
-                                it.status() == OrderStatus.PREPARING
-                                        || it.status() == OrderStatus.PAYING);
+                        .anyMatch(it -> it.status().isPaid() || it.status() == OrderStatus.PAYING);
     }
 
     /// Is called when the order has ended. If it was packed, the box has to be packed again without

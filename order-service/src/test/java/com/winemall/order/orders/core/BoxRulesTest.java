@@ -206,6 +206,20 @@ class BoxRulesTest {
     }
 
     @Test
+    void only_staff_cancel_the_first_order_after_an_added_one_has_left_without_it() {
+        add(second, first);
+        first.then(it -> it.fulfilment().holdForReview());
+        does(second.paid(), BoxRules::pack);
+        does(second, it -> it.ship(PARCEL));
+        assertThat(second.order.status()).isEqualTo(OrderStatus.SHIPPING);
+
+        first.cancelled().assertUnchanged();
+
+        assertThat(first.then(it -> it.cancel(BY_STAFF)).order.status())
+                .isEqualTo(OrderStatus.CANCELLED);
+    }
+
+    @Test
     void a_new_address_is_that_of_the_whole_box_and_an_unpaid_order_cannot_change_its_country() {
         var office =
                 Fulfilment.delivery(
