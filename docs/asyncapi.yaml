@@ -44,6 +44,8 @@ channels:
         $ref: "#/components/messages/OrderDelivered"
       DeliveryWithdrawn:
         $ref: "#/components/messages/DeliveryWithdrawn"
+      StoreMoved:
+        $ref: "#/components/messages/StoreMoved"
       ReadinessWithdrawn:
         $ref: "#/components/messages/ReadinessWithdrawn"
       OrderAddedToBox:
@@ -376,6 +378,7 @@ operations:
       - $ref: "#/channels/order.events/messages/AddressChanged"
       - $ref: "#/channels/order.events/messages/OrderShipped"
       - $ref: "#/channels/order.events/messages/ShipmentWithdrawn"
+      - $ref: "#/channels/order.events/messages/StoreMoved"
       - $ref: "#/channels/order.events/messages/ReadinessWithdrawn"
       - $ref: "#/channels/order.events/messages/WithdrawalRequested"
       - $ref: "#/channels/order.events/messages/WithdrawalEnded"
@@ -737,14 +740,10 @@ components:
           placedAt:
             type: string
             format: date-time
-          deliveryCost:
-            type: integer
-            format: int64
-            description: "in minor units, fixed when the order is placed; absent if it is not sent, or free"
-          deliveryFreeFrom:
-            type: integer
-            format: int64
-            description: subtotal in minor units from which there is no delivery cost
+          delivery:
+            allOf:
+              - $ref: "#/components/schemas/DeliveryRate"
+            description: "the rate, fixed when the order is placed; absent if it is not sent, or free"
           zone:
             type: string
             description: "of the shop, such as Asia/Seoul: a window of an hour or more does not end in its night"
@@ -773,8 +772,12 @@ components:
             reservationWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
-            deliveryCost: 3000
-            deliveryFreeFrom: 50000
+            delivery:
+              zone: Mainland
+              prices:
+                - upTo: 6
+                  cost: 3000
+              freeFrom: 50000
             zone: Asia/Seoul
         - name: bare
           payload:
@@ -806,6 +809,9 @@ components:
             reservationWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
+            delivery:
+              prices:
+                - cost: 3000
             zone: Asia/Seoul
     PaymentExtended:
       name: PaymentExtended
@@ -1012,6 +1018,7 @@ components:
                 ko: 서울시 중구 세종대로 1
               toAddress: false
               termsVersion: "2026-01-01"
+              withdrawalDays: 7
         - name: delivery
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1032,9 +1039,11 @@ components:
                     en: Chablis "Les Clos"
                   unitPrice: 89000
                   quantity: 1
-              discount: 50000
+              discount: 53000
+              deliveryCost: 3000
               toAddress: true
               deliveryAddress: "1 Sejong-daero, Seoul 04524"
+              withdrawalDays: 7
         - name: replacement
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1065,6 +1074,7 @@ components:
               toAddress: false
               termsVersion: "2026-01-01"
               replaces: "0199a0b0-0000-7000-8000-000000000001"
+              withdrawalDays: 7
     PaymentTimedOut:
       name: PaymentTimedOut
       description: The order was not paid in time. Its stock and coupon have to be released.
@@ -1587,6 +1597,63 @@ components:
             version: 7
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             withdrawnAt: "2026-01-02T03:04:05.006007Z"
+    StoreMoved:
+      name: StoreMoved
+      description: The store in which the order is to be collected has a new address.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: StoreMoved
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - storeName
+          - storeAddress
+          - storeHours
+          - movedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          storeName:
+            $ref: "#/components/schemas/LocalizedText"
+          storeAddress:
+            $ref: "#/components/schemas/LocalizedText"
+          storeHours:
+            $ref: "#/components/schemas/LocalizedText"
+          movedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            storeName:
+              en: WineMall Seoul
+            storeAddress:
+              en: "2 Eulji-ro, Seoul"
+            storeHours:
+              en: daily from 10 to 20
+            movedAt: "2026-01-02T03:04:05.006007Z"
     ReadinessWithdrawn:
       name: ReadinessWithdrawn
       description: "The order was marked as ready by mistake, and is being prepared again. Its code is no longer valid."
@@ -1708,6 +1775,10 @@ components:
           requestedAt:
             type: string
             format: date-time
+          reason:
+            allOf:
+              - $ref: "#/components/schemas/ReturnReason"
+            description: absent counts as a change of mind
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1728,6 +1799,19 @@ components:
               unitPrice: 600000
               quantity: 1
             requestedAt: "2026-01-02T03:04:05.006007Z"
+        - name: damaged
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            line:
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              title:
+                en: Margaux
+              unitPrice: 600000
+              quantity: 1
+            requestedAt: "2026-01-02T03:04:05.006007Z"
+            reason: DAMAGED
     WithdrawalEnded:
       name: WithdrawalEnded
       description: A withdrawal has ended without a refund.
@@ -2000,6 +2084,15 @@ components:
             type: integer
             format: int64
             description: "what staff have chosen not to refund for the removed units, in minor units; absent if there is none"
+          delivery:
+            type: integer
+            format: int64
+            description: the part of the amount that is for the delivery; absent if there is none
+          bought:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: the units that were paid for; absent if the order still has all of them
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2094,6 +2187,18 @@ components:
             kept: []
             repriced: 45000
             deduction: 3000
+            delivery: 2000
+            bought:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
     RefundFailed:
       name: RefundFailed
       description: The payment provider cannot make a refund. Staff have to settle it.
@@ -3201,6 +3306,9 @@ components:
           message:
             type: string
             description: what an operator wrote for the customer
+          replacement:
+            type: boolean
+            description: true if the order was to send bottles of another one again; else absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3209,6 +3317,15 @@ components:
             format: uuid
             description: The orderId.
       examples:
+        - name: replacement
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            reason: OPERATOR
+            shortages: []
+            at: "2026-01-02T03:04:05.006007Z"
+            replacement: true
         - name: full
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -5606,6 +5723,7 @@ components:
           - email
           - locale
           - token
+          - toGroup
           - at
         properties:
           customerId:
@@ -5620,6 +5738,9 @@ components:
           token:
             type: string
             description: for the link `/claim?token=`
+          toGroup:
+            type: boolean
+            description: "whether staff invite a whole group, so that the customer is not waiting for it"
           at:
             type: string
             format: date-time
@@ -5638,6 +5759,7 @@ components:
             email: sommelier@example.com
             locale: en
             token: oneTimeToken
+            toGroup: true
             at: "2026-01-02T03:04:05.006007Z"
     StaffInvited:
       name: StaffInvited
@@ -5878,6 +6000,38 @@ components:
       type: string
       format: uuid
       description: "Identifies a member. Not an e-mail address, because those change."
+    DeliveryPrice:
+      type: object
+      required:
+        - cost
+      properties:
+        upTo:
+          type: integer
+          format: int32
+          description: the most bottles that it holds; absent for any number
+        cost:
+          type: integer
+          format: int64
+          description: in minor units
+      description: The price of one parcel.
+    DeliveryRate:
+      type: object
+      required:
+        - prices
+      properties:
+        zone:
+          type: string
+          description: its name; absent if the shop has one price for all places
+        prices:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeliveryPrice"
+          description: from the smallest parcel to the largest
+        freeFrom:
+          type: integer
+          format: int64
+          description: "the price of the wines, in minor units and before a coupon, from which delivery is free"
+      description: "What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
     LocalizedText:
       type: object
       required:
@@ -5976,6 +6130,7 @@ components:
         - lines
         - discount
         - toAddress
+        - withdrawalDays
       properties:
         lines:
           type: array
@@ -5985,6 +6140,10 @@ components:
           type: integer
           format: int64
           description: "in minor units, on all lines together"
+        deliveryCost:
+          type: integer
+          format: int64
+          description: "in minor units, as it was charged; absent if none was"
         storeName:
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
@@ -6004,6 +6163,10 @@ components:
           allOf:
             - $ref: "#/components/schemas/OrderId"
           description: the order whose bottles this one replaces at no charge; else absent
+        withdrawalDays:
+          type: integer
+          format: int32
+          description: "for how many days the wine can be returned, as agreed when it was ordered"
       description: "What a customer bought and how it reaches them, for the contract that they get by mail."
     ReducedLine:
       type: object
@@ -6031,6 +6194,14 @@ components:
       type: string
       format: uuid
       description: Identifies a request to the factory.
+    ReturnReason:
+      type: string
+      enum:
+        - CHANGED_MIND
+        - DAMAGED
+        - FAULTY
+        - WRONG_WINE
+      description: Why a customer gives bottles back.
     SaleId:
       type: string
       format: uuid
