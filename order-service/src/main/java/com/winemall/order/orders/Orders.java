@@ -20,7 +20,8 @@ public interface Orders {
 
     void insert(Collection<Order> orders);
 
-    /// Locks orders, ordered by id. Unknown ids are left out.
+    /// Locks orders, and returns them ordered by id. Unknown ids are left out. The other orders in
+    /// their boxes are locked with them, but are not returned.
     List<Order> lock(Set<OrderId> ids);
 
     /// Locks the orders in these boxes, ordered by id.

@@ -1,5 +1,6 @@
 package com.winemall.order.backoffice;
 
+import static com.winemall.order.Concurrently.atOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
@@ -159,6 +160,27 @@ class BalancesIT {
                 .contains(first.toString());
         assertThat(shop.brokenChecksSince(since))
                 .noneMatch(it -> it.contains(first.toString()) || it.contains(added.toString()));
+    }
+
+    @Test
+    void quotes_for_two_orders_of_a_box_do_not_deadlock() {
+        var box = List.of(shop.pay(toSeoul()), toSeoul());
+        shop.customer
+                .put(
+                        "/api/orders/" + box.getLast() + "/box",
+                        "{\"orderId\":\"%s\"}".formatted(box.getFirst()))
+                .expect(200);
+        var body =
+                "{\"lines\":[{\"productId\":\"%s\",\"quantity\":1}]}"
+                        .formatted(
+                                shop.get(box.getFirst())
+                                        .body()
+                                        .at("/lines/0/productId")
+                                        .asString());
+
+        var answers = atOnce(16, it -> shop.customer.post(box.get(it % 2), "quotes", body));
+
+        assertThat(answers).extracting(Answer::status).containsOnly(200);
     }
 
     @Test

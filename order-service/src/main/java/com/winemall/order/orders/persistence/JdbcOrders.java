@@ -33,6 +33,12 @@ class JdbcOrders implements Orders {
     private static final String UPDATE_WITH_PAYMENTS =
             "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
 
+    private static final String WITH_THEIR_BOXES =
+            """
+            id = any(:ids::uuid[])
+            or box_id = any(array(select box_id from customer_order where id = any(:ids::uuid[])))
+            """;
+
     private static final RowMapper<CurrentStatus> CURRENT_STATUS =
             new SimplePropertyRowMapper<>(CurrentStatus.class);
 
@@ -49,21 +55,30 @@ class JdbcOrders implements Orders {
         }
     }
 
+    /// All transactions lock in the same sequence: first the orders without a box, then whole
+    /// boxes, each ordered by id. Most batches need only the first statement.
     @Override
     public List<Order> lock(Set<OrderId> ids) {
         if (ids.isEmpty()) {
             return List.of();
         }
-        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for update")
-                .param("ids", texts(ids, OrderId::value))
-                .query(OrderRows::order)
-                .list();
+        var alone = lockWhere("id = any(:ids::uuid[]) and box_id is null", ids);
+        if (alone.size() == ids.size()) {
+            return alone;
+        }
+        return lockWhere(WITH_THEIR_BOXES, ids).stream()
+                .filter(it -> ids.contains(it.id()))
+                .toList();
     }
 
     @Override
     public List<Order> lockBoxes(Set<OrderId> boxIds) {
-        return jdbc.sql(SELECT + "where box_id = any(:ids::uuid[]) order by id for update")
-                .param("ids", texts(boxIds, OrderId::value))
+        return lockWhere("box_id = any(:ids::uuid[])", boxIds);
+    }
+
+    private List<Order> lockWhere(String condition, Set<OrderId> ids) {
+        return jdbc.sql(SELECT + "where " + condition + " order by id for update")
+                .param("ids", texts(ids, OrderId::value))
                 .query(OrderRows::order)
                 .list();
     }
