@@ -6,6 +6,7 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Places to which delivery costs the same.
@@ -26,12 +27,18 @@ public record DeliveryZone(
     public static final String RANGE = "..";
 
     private static final Pattern SEPARATORS = Pattern.compile("[^A-Z0-9]");
+    private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
+    private static final Pattern LETTERS = Pattern.compile("[A-Z]");
 
     /// Returns the postal code with nothing but capitals and digits.
     public static String plain(String postalCode) {
         var capitals =
                 Normalizer.normalize(postalCode, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
-        return SEPARATORS.matcher(capitals).replaceAll("");
+        var latin =
+                DIGIT.matcher(capitals)
+                        .replaceAll(it ->
+                                String.valueOf(Character.digit(it.group().codePointAt(0), 10)));
+        return SEPARATORS.matcher(latin).replaceAll("");
     }
 
     DeliveryRate rate() {
@@ -46,7 +53,13 @@ public record DeliveryZone(
             return true;
         }
         var code = plain(postalCode);
-        return postalCodes.stream().anyMatch(it -> matches(it, code));
+        // People put their country or other letters before a code, as in KR-63000 or D-25980.
+        return Stream.of(
+                        code,
+                        code.startsWith(country) ? code.substring(country.length()) : code,
+                        LETTERS.matcher(code).replaceAll(""))
+                .distinct()
+                .anyMatch(reading -> postalCodes.stream().anyMatch(it -> matches(it, reading)));
     }
 
     private static boolean matches(String entry, String code) {
