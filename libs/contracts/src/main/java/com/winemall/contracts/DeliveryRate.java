@@ -3,6 +3,7 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga
@@ -47,6 +48,13 @@ public record DeliveryRate(
         int size = Objects.requireNonNull(largest.upTo());
         return Math.multiplyExact(largest.cost(), count / size)
                 + listPriceOf(new Bottles(count % size));
+    }
+
+    /// Returns whether further bottles can make the delivery cheaper.
+    public boolean canFallWithMoreBottles() {
+        return freeFrom != null
+                || IntStream.range(1, prices.size())
+                        .anyMatch(it -> prices.get(it).cost() < prices.get(it - 1).cost());
     }
 
     /// Returns the price of the smallest parcel.

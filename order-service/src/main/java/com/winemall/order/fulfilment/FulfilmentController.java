@@ -306,7 +306,7 @@ class FulfilmentController {
             case Outcome.BoxClosed _ ->
                     throw new ProblemException(
                             OrderProblem.BOX_CLOSED,
-                            "Choose a paid order for delivery that is not packed, not on hold, and not itself added to another");
+                            "Choose a paid order for delivery that is not packed, not on hold, not itself added to another, and whose box is not full");
             case Outcome.BoxNotPacked _ ->
                     throw new ProblemException(
                             OrderProblem.BOX_NOT_PACKED,

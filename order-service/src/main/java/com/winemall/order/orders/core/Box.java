@@ -62,18 +62,28 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         if (tariff(kept()) == 0) {
             return 0;
         }
-        long wines = paid().mapToLong(BoxMember::price).sum();
-        long cheapest =
-                Selection.combinations(paid().map(BoxMember::alternatives)).stream()
-                        .mapToLong(it -> it.price() + tariff(it))
-                        .min()
-                        .orElseThrow();
         long goodwill =
                 paid().mapToLong(it ->
                                 it.basis().deliveryGoodwill()
                                         + Math.max(0, it.basis().goodwill() - it.price()))
                         .sum();
-        return Math.max(0, Math.min(tariff(kept()), cheapest - wines) - goodwill);
+        return Math.max(0, lowestTariff() - goodwill);
+    }
+
+    /// The orders are sorted, so that a search that is cut short always has the same result.
+    private long lowestTariff() {
+        if (!rate.canFallWithMoreBottles()) {
+            return tariff(kept());
+        }
+        var choices =
+                paid().sorted(Comparator.comparing(it -> it.id().value()))
+                        .map(BoxMember::alternatives);
+        long cheapest =
+                Selection.combinations(choices).stream()
+                        .mapToLong(it -> it.price() + tariff(it))
+                        .min()
+                        .orElseThrow();
+        return Math.min(tariff(kept()), cheapest - paid().mapToLong(BoxMember::price).sum());
     }
 
     /// The delivery stays with the orders that have paid it. An increase is kept back from an order

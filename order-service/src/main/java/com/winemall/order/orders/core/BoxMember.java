@@ -8,7 +8,13 @@ import java.util.stream.IntStream;
 /// An order as [Box] sees it, and the price of its wines. Amounts are in minor units.
 ///
 /// @param bill the last one that was computed. A paid order cannot owe more than its total
-record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
+/// @param price of the wines before the goodwill for the whole order. It may take a search, and is
+///   therefore computed once for a basis
+record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill, long price) {
+
+    BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
+        this(id, stage, basis, bill, new BoxMember(id, stage, basis, bill, 0).lowestPrice());
+    }
 
     static BoxMember of(Order order) {
         var status = order.status();
@@ -26,11 +32,11 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
     }
 
     BoxMember with(Basis next) {
-        return new BoxMember(id, stage, next, bill);
+        return next.equals(basis) ? this : new BoxMember(id, stage, next, bill);
     }
 
     BoxMember with(Bill next) {
-        return new BoxMember(id, stage, basis, next);
+        return new BoxMember(id, stage, basis, next, price);
     }
 
     /// @param byCustomer those of the units that the customer gives up
@@ -68,9 +74,8 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
                 .toList();
     }
 
-    /// Returns the price of the wines before the goodwill for the whole order. Keeping fewer units
-    /// never costs more than keeping more of them would.
-    long price() {
+    /// Keeping fewer units never costs more than keeping more of them would.
+    private long lowestPrice() {
         var kept = kept();
         return kept.counted() >= basis.couponMinimum() || kept.price() == 0
                 ? kept.price()
@@ -87,7 +92,7 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
 
     /// Returns the bill of the kept wines, without delivery.
     Bill wines() {
-        long price = price();
+
         var withCoupon = Bill.of(bill.lines().stream().map(this::withCoupon).toList(), 0);
         var lines =
                 DiscountShares.remove(

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /// in the box, or for none. An order without a box is treated as a box of its own.
 public record BoxRules(Order order, OrderBatch batch) {
 
+    /// Orders that have ended count too, because each change locks and prices all of them.
+    static final int ORDERS_MAX = 10;
+
     static final String HAS_ADDED_ORDERS =
             "Other orders travel with this one. Cancel those first, or ask the shop";
 
@@ -65,7 +68,8 @@ public record BoxRules(Order order, OrderBatch batch) {
                 && first.handover().packedAt() == null
                 && first.hold() == null
                 && first.replaces() == null
-                && !first.handover().isAddedToBox();
+                && !first.handover().isAddedToBox()
+                && batch.othersInBoxOf(first).size() + 1 < ORDERS_MAX;
     }
 
     /// Changes the address of all orders in the box that have not left the shop.

@@ -81,9 +81,39 @@ public record RepairRules(Order order, OrderBatch batch) {
             }
             case RECORD_REFUND -> {
                 long amount = unrecordedRefund(Objects.requireNonNull(intent));
-                yield recordRefund(new ReduceOrder(refunded, amount, NOTE, null, restocked));
+                yield recordRefunds(refunded, amount, restocked);
             }
         };
+    }
+
+    /// An order of the box that seems unpaid may have made the delivery free with a payment that
+    /// was lost too. Money that is not for units then counts for the delivery first, because
+    /// keeping that order would otherwise refund the delivery again.
+    private boolean recordRefunds(List<OrderLine> units, long amount, boolean restocked) {
+        long delivery = 0;
+        if (batch.othersInBoxOf(order).stream().anyMatch(Order::awaitsPayment)
+                && Split.of(order.lines(), units).isPresent()) {
+            var worth =
+                    Difference.without(
+                            new BillingRules(order, batch).box(), order.id(), units, List.of());
+            delivery = Math.clamp(amount - worth.refund(), 0, worth.billAfter().deliveryCost());
+        }
+        if ((delivery < amount || !units.isEmpty())
+                && !recordRefund(
+                        new ReduceOrder(units, amount - delivery, NOTE, null, restocked))) {
+            return false;
+        }
+        return delivery == 0
+                || recordRefund(
+                        new ReduceOrder(
+                                List.of(),
+                                delivery,
+                                NOTE,
+                                null,
+                                restocked,
+                                new ReduceOrder.AmountFor.Delivery(),
+                                false,
+                                null));
     }
 
     private boolean recordRefund(ReduceOrder made) {

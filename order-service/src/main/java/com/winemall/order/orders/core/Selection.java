@@ -14,8 +14,8 @@ record Selection(long counted, int bottles, long price, long priceWithoutCoupon)
 
     static final Selection NONE = new Selection(0, 0, 0, 0);
 
-    /// This bounds the work for a return of very many different wines.
-    private static final int COMBINATIONS_MAX = 10_000;
+    /// The most sums that are formed for one list. It suffices for twelve returned units.
+    private static final int COMBINATIONS_MAX = 4_096;
 
     /// Goodwill stays with these units in full, so the others are worth what was paid for them.
     static Selection of(LineItem item, Basis.Line facts, int units) {
@@ -27,15 +27,16 @@ record Selection(long counted, int bottles, long price, long priceWithoutCoupon)
                 Math.max(0, line.amount() - facts.goodwill()));
     }
 
-    /// Returns the sums that result from taking one selection of each list.
+    /// Returns the sums that result from taking one selection of each list. If there are too many,
+    /// the sequence of the lists decides which are left out. The sum of their first ones never is.
     static List<Selection> combinations(Stream<List<Selection>> choices) {
         return choices.reduce(
                 List.of(NONE),
                 (sums, next) ->
                         sums.stream()
                                 .flatMap(sum -> next.stream().map(sum::plus))
-                                .distinct()
                                 .limit(COMBINATIONS_MAX)
+                                .distinct()
                                 .toList());
     }
 

@@ -16,9 +16,12 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BoxRulesTest {
 
@@ -273,6 +276,45 @@ class BoxRulesTest {
                 .containsExactly(office, office, TO_ADDRESS);
         does(second, it -> it.changeAddress(office, false));
         assertThat(second.batch.events()).isEmpty();
+    }
+
+    @Test
+    void a_full_box_takes_no_further_order_even_if_its_orders_were_cancelled() {
+        for (int count = 1; count < BoxRules.ORDERS_MAX; count++) {
+            var added = another(20 + count, StoredOrder.CUSTOMER);
+            assertThat(add(added, first)).isInstanceOf(Outcome.Done.class);
+            added.cancelled();
+        }
+
+        assertThat(add(second, first)).isEqualTo(new Outcome.BoxClosed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, false", "3500, false", "23000, true"})
+    void a_refund_of_the_delivery_that_a_rewind_has_lost_is_not_made_again(
+            long refunded, boolean includesBottle) {
+        List<OrderLine> units =
+                includesBottle ? List.of(new OrderLine(StoredOrder.BAROLO, 1)) : List.of();
+        add(second, first);
+
+        first.then(it -> it.repairs().keep(taken(83_000, refunded), units, true));
+        second.then(it -> it.repairs().keep(taken(80_000, 0), List.of(), true));
+
+        assertThat(second.order.status()).isEqualTo(OrderStatus.PREPARING);
+        assertThat(second.batch.refundCalls()).isEmpty();
+        assertThat(first.payment.refunded()).isEqualTo(refunded);
+    }
+
+    private static PaymentProvider.Intent taken(long amount, long refunded) {
+        return new PaymentProvider.Intent(
+                PaymentProvider.Money.CAPTURED,
+                1,
+                "pay_1",
+                amount,
+                refunded,
+                StoredOrder.WON,
+                Map.of(),
+                List.of());
     }
 
     private List<StoredOrder> all() {

@@ -53,6 +53,42 @@ class BoxTest {
         }
     }
 
+    @Test
+    void a_search_that_is_cut_short_does_not_depend_on_the_sequence_of_the_orders() {
+        var members = List.of(keepingOneOf999(1, 7), keepingOneOf999(2, 1));
+        var rate = DeliveryRate.flat(3_000, 2_000L);
+        var first = members.getFirst().id();
+
+        assertThat(totalOf(new Box(first, rate, members).owed()))
+                .isEqualTo(totalOf(new Box(first, rate, members.reversed()).owed()));
+    }
+
+    @Test
+    void equal_sums_count_towards_the_bound_of_the_search() {
+        var units =
+                IntStream.range(0, 1_000).mapToObj(it -> new Selection(it, it, it, it)).toList();
+
+        // A million pairs would have 1,999 different sums.
+        assertThat(Selection.combinations(Stream.of(units, units)))
+                .startsWith(Selection.NONE)
+                .hasSizeLessThan(1_010);
+    }
+
+    private static long totalOf(Box box) {
+        return box.members().stream().mapToLong(it -> it.bill().total()).sum();
+    }
+
+    private static BoxMember keepingOneOf999(int number, long unitPrice) {
+        var bill = Bill.of(List.of(LineItem.agreed(StoredOrder.BAROLO, 999, unitPrice)), 0);
+        var units = List.of(new OrderLine(StoredOrder.BAROLO, 998));
+        return new BoxMember(
+                        new OrderId(new UUID(0, number)),
+                        BoxMember.Stage.PAID,
+                        Basis.of(0, true).completedBy(bill),
+                        bill)
+                .without(units, units);
+    }
+
     private static long refundsOf(Box paid, List<Step> steps) {
         var box = paid;
         long sum = 0;
