@@ -413,13 +413,13 @@ final class MerchantLaws {
         for (var goods : box.orders()) {
             var notes = goods.notes();
             var due = owed.get(notes.id);
+            long vat = Owed.vatIn(due.amount(), order(notes).conditions().vatPercent());
             require(
-                    due.amount() == shop.cost(notes)
-                            && (!isBooked(box) || due.vat() == shop.vat(notes)),
+                    due.amount() == shop.cost(notes) && (!isBooked(box) || vat == shop.vat(notes)),
                     SAME,
                     "The audit expects %,d with VAT of %,d for %s, and finds %,d and %,d.",
                     due.amount(),
-                    due.vat(),
+                    vat,
                     notes,
                     shop.cost(notes),
                     shop.vat(notes));

@@ -37,6 +37,7 @@ import com.winemall.order.orders.core.Store;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.product.stock.Hold.State;
 import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.Tariff;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import com.winemall.simulation.SimulatedProvider.Card;
@@ -109,8 +110,7 @@ final class World {
                             true,
                             Duration.ofSeconds(60),
                             List.of(STORE),
-                            DELIVERY_COST,
-                            DELIVERY_FREE_FROM),
+                            Tariff.flat(DELIVERY_COST, DELIVERY_FREE_FROM, List.of())),
                     new PaymentSettings(
                             Duration.ZERO,
                             Duration.ofMillis(500),

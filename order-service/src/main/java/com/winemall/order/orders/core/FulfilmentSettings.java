@@ -23,22 +23,6 @@ public record FulfilmentSettings(
         stores = List.copyOf(stores);
     }
 
-    /// Of a shop that sends to all countries at one price.
-    public FulfilmentSettings(
-            boolean pickup,
-            boolean delivery,
-            Duration collectWithin,
-            List<Store> stores,
-            long deliveryCost,
-            @Nullable Long deliveryFreeFrom) {
-        this(
-                pickup,
-                delivery,
-                collectWithin,
-                stores,
-                Tariff.flat(deliveryCost, deliveryFreeFrom, List.of()));
-    }
-
     public static FulfilmentSettings of(ShopSettings shop) {
         var pickup = shop.pickup();
         var delivery = shop.delivery();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bill has no units if the order has ended
 /// @param deducted what staff have kept back from refunds
-public record Owed(Bill bill, long deducted, @Nullable BigDecimal vatPercent) {
+public record Owed(Bill bill, long deducted) {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
@@ -26,17 +26,14 @@ public record Owed(Bill bill, long deducted, @Nullable BigDecimal vatPercent) {
                                 it ->
                                         new Owed(
                                                 owed.member(it.id()).bill(),
-                                                it.status().isEnded() ? 0 : it.basis().deducted(),
-                                                it.conditions().vatPercent())));
+                                                it.status().isEnded()
+                                                        ? 0
+                                                        : it.basis().deducted())));
     }
 
     /// For a paid order, this is its payment less all its refunds.
     public long amount() {
         return bill.total() + deducted;
-    }
-
-    public long vat() {
-        return vatIn(amount(), vatPercent);
     }
 
     /// @param percent of the net price; null counts as 0

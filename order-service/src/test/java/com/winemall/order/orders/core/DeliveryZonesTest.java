@@ -76,7 +76,8 @@ class DeliveryZonesTest {
                         Tariff.flat(3_000, null, List.of("JP")));
         assertThat(add(second, first)).isEqualTo(new Outcome.CountryNotServed());
         second.fulfilment =
-                new FulfilmentSettings(true, false, Duration.ZERO, List.of(), 3_000, null);
+                new FulfilmentSettings(
+                        true, false, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
         assertThat(add(second, first)).isEqualTo(new Outcome.DeliveryNotOffered());
         second.assertUnchanged();
     }

@@ -161,7 +161,9 @@ class FulfilmentRulesTest {
                         .answered(new Authorized(null))
                         .committed()
                         .answered(new Captured());
-        it.fulfilment = new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 3_000, null);
+        it.fulfilment =
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
 
         assertThat(choose(it, TO_ADDRESS)).isInstanceOf(Outcome.Done.class);
 

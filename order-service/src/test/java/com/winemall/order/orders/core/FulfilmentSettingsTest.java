@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +33,11 @@ class FulfilmentSettingsTest {
         var sent = Fulfilment.delivery(address);
         var settings =
                 new FulfilmentSettings(
-                        true, true, Duration.ofDays(14), List.of(STORE), 3_000, 50_000L);
+                        true,
+                        true,
+                        Duration.ofDays(14),
+                        List.of(STORE),
+                        Tariff.flat(3_000, 50_000L, List.of()));
 
         var rate = settings.rateTo(sent).orElseThrow();
         assertThat(rate.costOf(new Bottles(1), 49_999)).isEqualTo(3_000);
@@ -42,6 +47,10 @@ class FulfilmentSettingsTest {
 
     private static FulfilmentSettings settings(boolean pickup, boolean delivery, Store... stores) {
         return new FulfilmentSettings(
-                pickup, delivery, Duration.ofDays(14), List.of(stores), 0, null);
+                pickup,
+                delivery,
+                Duration.ofDays(14),
+                List.of(stores),
+                Tariff.flat(0, null, List.of()));
     }
 }

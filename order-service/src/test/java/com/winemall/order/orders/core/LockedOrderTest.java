@@ -30,6 +30,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -150,7 +151,8 @@ class LockedOrderTest {
     void only_an_order_that_is_sent_to_an_address_has_a_delivery_cost() {
         var onlySent = anOrder();
         onlySent.fulfilment =
-                new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 3_000, null);
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
 
         assertThat(placed(anOrder(TO_ADDRESS)).delivery())
                 .isEqualTo(DeliveryRate.flat(3_000, 100_000L));
@@ -323,7 +325,11 @@ class LockedOrderTest {
         var withoutChoice = anOrder().paid();
         withoutChoice.fulfilment =
                 new FulfilmentSettings(
-                        true, false, Duration.ofDays(14), List.of(StoredOrder.STORE), 0, null);
+                        true,
+                        false,
+                        Duration.ofDays(14),
+                        List.of(StoredOrder.STORE),
+                        Tariff.flat(0, null, List.of()));
 
         var withoutAddress = anOrder().paid();
 

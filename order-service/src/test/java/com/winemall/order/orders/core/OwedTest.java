@@ -37,11 +37,11 @@ class OwedTest {
     @Test
     void six_bottles_that_are_refunded_one_by_one_leave_neither_money_nor_vat() {
         var it = buy(6, 39_000).then(locked -> locked.fulfilment().ship(StoredOrder.PARCEL));
-        List<Long> vat = new ArrayList<>(List.of(owed(it).vat()));
+        List<Long> vat = new ArrayList<>(List.of(vatOwed(it)));
 
         for (int bottle = 0; bottle < 6; bottle++) {
             it.refund(ALMAVIVA, 1, false);
-            vat.add(owed(it).vat());
+            vat.add(vatOwed(it));
         }
 
         assertThat(refundsOf(it)).hasSize(6).containsOnly(39_000L);
@@ -56,7 +56,8 @@ class OwedTest {
             it.refund(ALMAVIVA, 1, true);
         }
 
-        assertThat(owed(it)).extracting(Owed::amount, Owed::vat).containsExactly(0L, 0L);
+        assertThat(owed(it).amount()).isZero();
+        assertThat(vatOwed(it)).isZero();
         assertThat(it.order.basis().lineOf(ALMAVIVA))
                 .extracting(Basis.Line::bought, Basis.Line::refunded)
                 .containsExactly(6, 6);
@@ -188,6 +189,10 @@ class OwedTest {
         }
         box.add(it);
         return it.paid();
+    }
+
+    private static long vatOwed(StoredOrder alone) {
+        return Owed.vatIn(owed(alone).amount(), alone.order.conditions().vatPercent());
     }
 
     private static Owed owed(StoredOrder alone) {

@@ -38,6 +38,7 @@ import com.winemall.order.orders.core.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.settings.Tariff;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +83,9 @@ class PaymentRulesTest {
     @Test
     void a_checkout_sets_the_address_and_the_terms_and_tells_that_the_customer_is_paying() {
         var it = anOrder().accepted();
-        it.fulfilment = new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 3_000, null);
+        it.fulfilment =
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
 
         var refusal = it.change(order -> order.payment().checkOut(StoredOrder.TO_ADDRESS, "v1"));
 
@@ -122,7 +125,8 @@ class PaymentRulesTest {
     void a_payment_cannot_begin_at_the_deadline_or_twice_or_before_the_saga_has_decided() {
         var onlySent = anOrder().accepted();
         onlySent.fulfilment =
-                new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 0, null);
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), Tariff.flat(0, null, List.of()));
 
         assertThat(refusal(anOrder().accepted().at(DUE))).isInstanceOf(Outcome.WindowClosed.class);
         assertThat(refusal(anOrder().accepted().due())).isInstanceOf(Outcome.WindowClosed.class);

@@ -21,6 +21,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.ReplacementRules.Outcome;
+import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,11 @@ class ReplacementRulesTest {
         var open = new Store(new StoreId(new UUID(1, 2)), text, text, text, "2");
         collected.fulfilment =
                 new FulfilmentSettings(
-                        true, true, Duration.ofDays(14), List.of(removed, open), 0, null);
+                        true,
+                        true,
+                        Duration.ofDays(14),
+                        List.of(removed, open),
+                        Tariff.flat(0, null, List.of()));
 
         var replacement = ((Outcome.Placed) replace(collected, ALMAVIVA, 1)).replacement();
 

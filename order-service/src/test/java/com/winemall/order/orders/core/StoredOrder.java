@@ -23,6 +23,7 @@ import com.winemall.order.orders.core.PaymentProvider.Captured;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.Tariff;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import java.time.Duration;
@@ -86,7 +87,11 @@ public final class StoredOrder {
     Vat vat = new Vat(null);
     FulfilmentSettings fulfilment =
             new FulfilmentSettings(
-                    true, true, Duration.ofDays(14), List.of(STORE), 3_000, 100_000L);
+                    true,
+                    true,
+                    Duration.ofDays(14),
+                    List.of(STORE),
+                    Tariff.flat(3_000, 100_000L, List.of()));
     Order order;
     Payment payment;
 

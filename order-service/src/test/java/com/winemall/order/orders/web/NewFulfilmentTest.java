@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.Store;
 import com.winemall.order.orders.core.StoreId;
+import com.winemall.settings.Tariff;
 import com.winemall.starter.web.ProblemException;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +23,16 @@ class NewFulfilmentTest {
 
     @Test
     void a_fulfilment_that_is_not_offered_is_refused() {
-        var inKorea = new FulfilmentSettings(true, false, Duration.ofDays(14), STORES, 0, null);
-        var abroad = new FulfilmentSettings(false, true, Duration.ofDays(14), List.of(), 0, null);
+        var inKorea =
+                new FulfilmentSettings(
+                        true, false, Duration.ofDays(14), STORES, Tariff.flat(0, null, List.of()));
+        var abroad =
+                new FulfilmentSettings(
+                        false,
+                        true,
+                        Duration.ofDays(14),
+                        List.of(),
+                        Tariff.flat(0, null, List.of()));
         var address = new NewFulfilment.Address("Kim", "010", "04524", "Seoul", null, null, "KR");
 
         assertThatThrownBy(() ->
