@@ -175,6 +175,21 @@ class ChangeReleaseIT {
     }
 
     @Test
+    void the_lookup_calls_a_release_sold_out_only_if_it_keeps_no_unit_for_a_later_tier() {
+        var single = merchant.opened(plan());
+        merchant.change(single, "{\"quantity\":1}").expect(200);
+        var tiered = merchant.opened(plan().vipFirst(1, Instant.now().plusSeconds(600)));
+        var service = vip().withToken(null).asService();
+        assertThat(service.get("/lookups/sales/" + single).at("soldOut")).hasToString("false");
+
+        enter(single).expect(201);
+        enter(tiered, vip()).expect(201);
+
+        assertThat(service.get("/lookups/sales/" + single).at("soldOut")).hasToString("true");
+        assertThat(service.get("/lookups/sales/" + tiered).at("soldOut")).hasToString("false");
+    }
+
+    @Test
     void tiers_can_be_changed_until_the_event_opens() {
         var event = merchant.created(plan());
         var start = merchant.view(event).text("startsAt");

@@ -36,15 +36,26 @@ class SaleLookupController implements SaleLookupApi {
 
     @Override
     public List<SaleLookup> currentReleases() {
-        return sales.currentReleases().stream().map(this::lookup).toList();
+        return lookups(sales.currentReleases());
     }
 
     @Override
     public SaleLookup one(UUID id) {
-        return lookup(known.get(id));
+        return lookups(List.of(known.get(id))).getFirst();
     }
 
-    private SaleLookup lookup(Sale sale) {
+    /// Reads all pools at once. If Redis does not answer, the caller waits for only one timeout,
+    /// and the counts come from PostgreSQL.
+    private List<SaleLookup> lookups(List<Sale> wanted) {
+        var soldOut =
+                views.of(wanted.stream().filter(this::offersAllUnits).toList()).stream()
+                        .filter(view -> view.status() == SaleView.Status.SOLD_OUT)
+                        .map(SaleView::id)
+                        .toList();
+        return wanted.stream().map(sale -> lookup(sale, soldOut.contains(sale.id()))).toList();
+    }
+
+    private SaleLookup lookup(Sale sale, boolean soldOut) {
         var plan = sale.plan();
         var safeguards = plan.safeguards();
         return new SaleLookup(
@@ -59,16 +70,13 @@ class SaleLookupController implements SaleLookupApi {
                 safeguards.confirmedBefore(),
                 safeguards.boughtBefore() != null,
                 sale.isOver(clock.instant()),
-                isSoldOut(sale),
+                soldOut,
                 sale.cancellationMessage());
     }
 
-    private boolean isSoldOut(Sale sale) {
+    private boolean offersAllUnits(Sale sale) {
         var now = clock.instant();
-        return sale.isRelease()
-                && !now.isBefore(sale.opensAt())
-                && sale.waves().keptAt(now) == 0
-                && views.of(sale).status() == SaleView.Status.SOLD_OUT;
+        return sale.isRelease() && !now.isBefore(sale.opensAt()) && sale.waves().keptAt(now) == 0;
     }
 
     /// The first tier opens with the release, which an operator may have opened earlier than
