@@ -23,6 +23,8 @@ create table customer (
     consent_renewal_at     timestamptz,
     -- It is false for a customer who has never decided.
     refuses_advertising    boolean not null default false,
+    -- Whether the age check has found a minor, who gets no mail that offers wine.
+    minor                  boolean not null default false,
     constraint customer_pk primary key (id),
     constraint customer_who_left_is_forgotten check (
         case when has_left
@@ -124,8 +126,6 @@ create index mail_resend_mail on mail_resend (mail_id);
 -- settles a cause and the one that asks for its reminder arrive over two topics, in any order.
 create table settled_cause (
     cause      text        not null,
-    -- True while the order is still to be paid, and its request to pay is needed.
-    payable    boolean     not null,
     settled_at timestamptz not null,
     constraint settled_cause_pk primary key (cause)
 );

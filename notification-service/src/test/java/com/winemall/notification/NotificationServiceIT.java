@@ -193,7 +193,7 @@ class NotificationServiceIT {
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
                 .contains("결제하러 가기: https://shop.winemall.test/orders/" + order)
                 .contains("- 바롤로 2019, 90,000원 x 2병 = 180,000원")
-                .contains("결제하실 금액: 170,000원");
+                .contains("주문 당시 합계: 170,000원");
         assertThat(mail.html()).contains("김하늘 고객님, 안녕하세요.", "170,000원");
         var listed = awaitListed(order, "SENT");
         assertThat(listed.at("/kind").asString()).isEqualTo("ORDER_ACCEPTED");
@@ -220,7 +220,7 @@ class NotificationServiceIT {
                 .contains("Dear Jane,")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
                 .contains("- 바롤로 2019, ₩90,000 x 2 = ₩180,000")
-                .contains("Amount to pay: ₩170,000");
+                .contains("Total as ordered: ₩170,000");
     }
 
     @ParameterizedTest

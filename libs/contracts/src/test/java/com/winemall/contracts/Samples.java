@@ -938,6 +938,17 @@ final class Samples {
                         "en",
                         AT,
                         new Membership(List.of(), false, false, null)));
+        add(
+                Topics.USER_EVENTS,
+                "minor",
+                new CustomerChanged(
+                        CUSTOMER,
+                        2,
+                        "sommelier@example.com",
+                        "Kim Sommelier",
+                        "en",
+                        AT,
+                        new Membership(List.of(), false, false, null, true)));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerLeft(CUSTOMER, 4, AT));
         add(

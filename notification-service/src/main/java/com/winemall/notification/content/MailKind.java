@@ -71,6 +71,15 @@ public enum MailKind {
                     .map(MailKind::name)
                     .toList();
 
+    /// The kinds that offer wine without needing a consent. A minor does not get them.
+    public static final Set<MailKind> OFFERS =
+            Set.of(
+                    RESTOCK,
+                    RELEASE_REMINDER,
+                    ALLOCATION_OFFERED,
+                    ALLOCATION_REMINDER,
+                    COUPON_ARRIVED);
+
     /// The kinds that `MailAllowances` never withholds. They follow from a payment or from a
     /// decision of the merchant, or the law demands them.
     public static final Set<MailKind> ALWAYS_SENT =

@@ -111,8 +111,9 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// @param paymentDueAt absent if the customer had not been told it
     record OrderTimedOut(OrderId orderId, @Nullable Instant paymentDueAt) implements OrderMail {}
 
-    record PaymentReminder(OrderId orderId, Amount total, Instant paymentDueAt)
-            implements OrderMail {
+    /// It names no amount, because that changes with the delivery, the box and cancelled bottles
+    /// while the reminder waits.
+    record PaymentReminder(OrderId orderId, Instant paymentDueAt) implements OrderMail {
 
         public TimeOfDay dueTime() {
             return new TimeOfDay(paymentDueAt);

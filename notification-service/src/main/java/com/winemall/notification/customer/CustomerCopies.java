@@ -43,16 +43,17 @@ class CustomerCopies {
                         """
                         insert into customer (id, version, email, name, locale, has_left, groups,
                                               unclaimed, unconfirmed, advertising_consent_at,
-                                              unsubscribe_token, consent_renewal_at, refuses_advertising)
+                                              unsubscribe_token, consent_renewal_at, refuses_advertising,
+                                              minor)
                         select id, version, email, name, locale, has_left, groups::uuid[],
-                               unclaimed, unconfirmed, consent_at, token, renewal_at, refuses
+                               unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor
                         from unnest(:ids::uuid[], :versions::bigint[], :emails::text[],
                                     :names::text[], :locales::text[], :lefts::boolean[],
                                     :groups::text[], :unclaimed::boolean[], :unconfirmed::boolean[],
                                     :consents::timestamptz[], :tokens::text[],
-                                    :renewals::timestamptz[], :refusals::boolean[])
+                                    :renewals::timestamptz[], :refusals::boolean[], :minors::boolean[])
                              as changed (id, version, email, name, locale, has_left, groups,
-                                         unclaimed, unconfirmed, consent_at, token, renewal_at, refuses)
+                                         unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor)
                         order by id
                         on conflict (id) do update
                         set version = excluded.version,
@@ -66,6 +67,7 @@ class CustomerCopies {
                             advertising_consent_at = excluded.advertising_consent_at,
                             unsubscribe_token = excluded.unsubscribe_token,
                             refuses_advertising = excluded.refuses_advertising,
+                            minor = excluded.minor,
                             consent_renewal_at = case
                                 when customer.advertising_consent_at = excluded.advertising_consent_at
                                 then customer.consent_renewal_at
@@ -84,6 +86,7 @@ class CustomerCopies {
                 .param("unconfirmed", booleans(copies, copy -> copy.membership().unconfirmed()))
                 .param("consents", ofConsent(copies, AdvertisingDecision::at))
                 .param("refusals", booleans(copies, CustomerCopy::refusesAdvertising))
+                .param("minors", booleans(copies, CustomerCopy::isMinor))
                 .param("tokens", ofConsent(copies, AdvertisingDecision::unsubscribeToken))
                 .param(
                         "renewals",

@@ -64,4 +64,8 @@ record CustomerCopy(
     boolean refusesAdvertising() {
         return membership.advertising() != null && consent() == null;
     }
+
+    boolean isMinor() {
+        return Boolean.TRUE.equals(membership.minor());
+    }
 }

@@ -142,27 +142,17 @@ public class Mails {
     ///
     /// @return how many were withdrawn
     public int settle(Set<String> causes) {
-        return settle(causes, false);
-    }
-
-    /// Like [#settle], for orders that may still be paid. Their requests to pay stay.
-    public void settleReminders(Set<String> causes) {
-        settle(causes, true);
-    }
-
-    private int settle(Set<String> causes, boolean payable) {
         if (causes.isEmpty()) {
             return 0;
         }
         return jdbc.sql(
                         """
                         with settled as (
-                            insert into settled_cause (cause, payable, settled_at)
-                            select cause, :payable, clock_timestamp()
+                            insert into settled_cause (cause, settled_at)
+                            select cause, clock_timestamp()
                             from unnest(:causes::text[]) as settled (cause)
                             order by cause
-                            on conflict (cause) do update set payable = false
-                            where settled_cause.payable and not excluded.payable)
+                            on conflict (cause) do nothing)
                         update mail
                         set status = 'WITHDRAWN', claim = null
                         where cause = any(:causes::text[])
@@ -170,8 +160,7 @@ public class Mails {
                           and handed_at is null
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
                         """
-                                .formatted(endsWithCause("mail", "sent_count", ":payable")))
-                .param("payable", payable)
+                                .formatted(endsWithCause("mail", "sent_count")))
                 .param("causes", texts(causes, cause -> cause))
                 .update();
     }
@@ -179,18 +168,15 @@ public class Mails {
     /// Returns the SQL condition that a mail is obsolete because its cause is settled. The first
     /// part spares most kinds of mail the lookup.
     public static String isSettled(String mail, String sentCount) {
-        return "%s and exists (select 1 from settled_cause s where s.cause = %s.cause and %s)"
-                .formatted(
-                        endsWithCause(mail, sentCount, "false"),
-                        mail,
-                        endsWithCause(mail, sentCount, "s.payable"));
+        return "%s and exists (select 1 from settled_cause s where s.cause = %s.cause)"
+                .formatted(endsWithCause(mail, sentCount), mail);
     }
 
-    /// Settling a cause withdraws its reminders. If the order can no longer be paid, it also
-    /// withdraws the requests to pay that were never sent. All arguments are SQL.
-    private static String endsWithCause(String mail, String sentCount, String payable) {
-        return "(%s.expires_at is not null or not %s and %s.kind in (%s) and %s = 0)"
-                .formatted(mail, payable, mail, REQUESTS_TO_PAY, sentCount);
+    /// Settling a cause withdraws its reminders, and the requests to pay that were never sent. All
+    /// arguments are SQL.
+    private static String endsWithCause(String mail, String sentCount) {
+        return "(%s.expires_at is not null or %s.kind in (%s) and %s = 0)"
+                .formatted(mail, mail, REQUESTS_TO_PAY, sentCount);
     }
 
     /// Holds back the unsent requests to pay while their customers are on the provider's page.

@@ -243,8 +243,7 @@ final class OrderMails {
     }
 
     static MailContent reminderOf(OrderOutcome.OrderCompleted completed) {
-        return new OrderMail.PaymentReminder(
-                completed.orderId(), new Amount(completed.total()), completed.paymentDueAt());
+        return new OrderMail.PaymentReminder(completed.orderId(), completed.paymentDueAt());
     }
 
     private static MailContent ready(OrderEvent.OrderReady order, boolean reminder) {

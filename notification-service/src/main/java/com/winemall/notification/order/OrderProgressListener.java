@@ -101,14 +101,6 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                 events.stream()
                         .flatMap(OrderProgressListener::settled)
                         .collect(Collectors.toSet()));
-        // After a reduction or in a box, the reminder would state the old amount.
-        mails.settleReminders(
-                events.stream()
-                        .filter(it ->
-                                it instanceof OrderEvent.OrderReduced
-                                        || it instanceof OrderEvent.OrderAddedToBox)
-                        .map(it -> it.orderId().toString())
-                        .collect(Collectors.toSet()));
     }
 
     private static Stream<String> settled(OrderEvent event) {

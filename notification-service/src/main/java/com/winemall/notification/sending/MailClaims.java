@@ -133,6 +133,7 @@ class MailClaims {
                                         then 'WITHDRAWN'
                                         when m.kind = any(:needingConsent::text[]) and c.id is not null
                                              and c.advertising_consent_at is null then 'WITHDRAWN'
+                                        when c.minor and m.kind = any(:offers::text[]) then 'WITHDRAWN'
                                         when s.id is not null then 'SUPPRESSED'
                                         else 'SENDING'
                                    end as status,
@@ -185,6 +186,7 @@ class MailClaims {
                                         Mails.isSettled("m", "m.sent_count")))
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
+                .param("offers", texts(MailKind.OFFERS, kind -> kind))
                 .param("max", max)
                 .param("lease", settings.lease().toMillis())
                 .query((row, number) -> claimed(row, untilNext.plus(pace.length(number))))

@@ -93,7 +93,7 @@ public final class SomeMails {
                 cause,
                 new Mail.Source("saga", 1),
                 new Addressee.Customer(customer),
-                new OrderMail.PaymentReminder(ORDER, new Amount(1), worthlessAt),
+                new OrderMail.PaymentReminder(ORDER, worthlessAt),
                 new Mail.Schedule(dueAt, worthlessAt));
     }
 

@@ -218,6 +218,26 @@ class RestockServiceIT {
     // Restocks.
 
     @Test
+    void a_minor_gets_the_mails_about_an_order_but_no_notice() {
+        USERS.send(
+                new UserEvent.CustomerChanged(
+                        jane,
+                        2,
+                        address(jane),
+                        "Jane",
+                        "en",
+                        Instant.now(),
+                        new Membership(List.of(), false, false, null, true)));
+        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        awaitMails(jane, "OUT_OF_STOCK", 1);
+
+        PRODUCTS.send(replenished(3, Instant.now()));
+
+        await().until(() -> mails(jane, "RESTOCK") == 1);
+        await().until(() -> statusOf(jane, "RESTOCK").equals("WITHDRAWN"));
+    }
+
+    @Test
     void a_customer_who_refuses_advertising_gets_only_a_notice_that_they_ask_for() {
         register(jane, "en");
         tellOfARestock();

@@ -108,6 +108,19 @@ class BulkMailsIT {
     }
 
     @Test
+    void a_customer_who_is_found_to_be_a_minor_while_an_offer_waits_does_not_get_it() {
+        var customer = database.customer("en");
+        database.write(List.of(mail(customer, REMINDER), SomeMails.mailTo(customer)));
+
+        database.jdbc.sql("update customer set minor = true").update();
+
+        assertThat(claim(10))
+                .extracting(ClaimedMail::kind)
+                .containsExactly(MailKind.ORDER_ACCEPTED);
+        assertThat(database.count(MailStatus.WITHDRAWN)).isOne();
+    }
+
+    @Test
     void a_mailbox_gets_ten_mails_a_day_from_all_its_unconfirmed_accounts() {
         writeMails(unconfirmed("jane.roe@example.com"), 6);
         assertThat(claim(50)).hasSize(6);

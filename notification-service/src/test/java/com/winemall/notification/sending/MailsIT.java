@@ -331,19 +331,13 @@ class MailsIT {
     }
 
     @Test
-    void a_reduced_order_loses_its_reminder_and_keeps_its_request_to_pay() {
-        var customer = database.customer("ko");
-        var reminder = SomeMails.reminderOf("early", customer, in(-1), in(120));
-        database.write(List.of(reminder, about("early", 1, new Customer(customer))));
-
-        mails.settleReminders(Set.of("early", "late", "paid"));
+    void a_request_to_pay_that_is_written_after_the_payment_is_withdrawn() {
         settle("paid");
-        var needless = about("paid", 1, new Customer(customer));
-        database.write(List.of(about("late", 1, new Customer(customer)), needless));
+        var needless = about("paid", 1, new Customer(database.customer("ko")));
 
-        assertThat(database.summary(reminder).status()).isEqualTo(MailStatus.WITHDRAWN);
+        database.write(List.of(needless));
+
         assertThat(database.summary(needless).status()).isEqualTo(MailStatus.WITHDRAWN);
-        assertThat(claim()).hasSize(2);
     }
 
     @Test

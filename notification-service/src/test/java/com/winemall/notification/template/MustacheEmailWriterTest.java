@@ -144,7 +144,9 @@ class MustacheEmailWriterTest {
 
                         상품 금액: 2,962,000원
                         쿠폰 할인 (SPRING): -100,000원
-                        결제하실 금액: 2,862,000원
+                        주문 당시 합계: 2,862,000원
+
+                        수령 방법이나 배송지에 따라 합계가 달라질 수 있습니다. 최종 금액은 주문 페이지에서 확인해 주세요.
 
                         주문 번호: %s
 
@@ -158,7 +160,7 @@ class MustacheEmailWriterTest {
                         """
                                 .formatted(ORDER, ORDER.number()));
         assertThat(email.html())
-                .contains("<html lang=\"ko\">", "김하늘 고객님, 안녕하세요.", "결제하실 금액")
+                .contains("<html lang=\"ko\">", "김하늘 고객님, 안녕하세요.", "주문 당시 합계")
                 .contains("<strong>2026년 3월 5일 (목) 14:05 (대한민국 표준시)</strong>")
                 .contains("<a href=\"https://shop.winemall.test/orders/" + ORDER + "\"")
                 .contains(">Château Margaux 2015</td>", ">1,250,000원</td>", ">2병</td>")
@@ -189,7 +191,9 @@ class MustacheEmailWriterTest {
 
                         Subtotal: ₩2,962,000
                         Coupon discount (SPRING): -₩100,000
-                        Amount to pay: ₩2,862,000
+                        Total as ordered: ₩2,862,000
+
+                        The total can change with your choice of pick-up or delivery. Your order's page shows what you pay.
 
                         Order number: %s
 
@@ -233,8 +237,8 @@ class MustacheEmailWriterTest {
 
         var email = write(facts, JANE);
 
-        assertThat(email.text()).contains("Amount to pay: ₩5,000").doesNotContain("Subtotal");
-        assertThat(email.html()).contains("Amount to pay").doesNotContain("Coupon discount");
+        assertThat(email.text()).contains("Total as ordered: ₩5,000").doesNotContain("Subtotal");
+        assertThat(email.html()).contains("Total as ordered").doesNotContain("Coupon discount");
     }
 
     @Test
@@ -319,7 +323,7 @@ class MustacheEmailWriterTest {
                         null);
 
         assertThat(write(served, JANE).text())
-                .contains("Your coupon was no longer valid", "Amount to pay: ₩2,962,000");
+                .contains("Your coupon was no longer valid", "Total as ordered: ₩2,962,000");
         assertThat(write(served, HANEUL).html()).contains("쿠폰을 사용하실 수 없게 되어");
     }
 
@@ -437,7 +441,7 @@ class MustacheEmailWriterTest {
         assertThat(write(facts, HANEUL).subject()).contains("고객님의 순서가 되었습니다");
         assertThat(write(facts, HANEUL).text())
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
-                .contains("결제하실 금액: 2,862,000원");
+                .contains("주문 당시 합계: 2,862,000원");
         assertThat(write(facts, JANE).text())
                 .contains("It is your turn:")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
@@ -448,16 +452,18 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_reminder_tells_the_time_in_its_subject_and_the_day_in_its_text() {
-        var facts = new OrderMail.PaymentReminder(ORDER, new Amount(170_000), DUE);
+        var facts = new OrderMail.PaymentReminder(ORDER, DUE);
 
         assertThat(write(facts, HANEUL).subject())
                 .isEqualTo("[Test Cellar] 14:05까지 결제해 주세요. 결제 기한이 곧 끝납니다.");
         assertThat(write(facts, JANE).subject())
                 .isEqualTo("[Test Cellar] Please pay by 14:05: your order is about to expire");
         assertThat(write(facts, HANEUL).text())
-                .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n결제하실 금액: 170,000원\n")
+                .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
                 .contains("https://shop.winemall.test/orders/" + ORDER);
-        assertThat(write(facts, JANE).html()).contains("14:05 (Korean Standard Time)", "₩170,000");
+        assertThat(write(facts, JANE).html())
+                .contains("14:05 (Korean Standard Time)")
+                .doesNotContain("₩");
     }
 
     @Test
@@ -630,7 +636,7 @@ class MustacheEmailWriterTest {
         var paid = new OrderMail.OrderPaid(ORDER, 14, total, DUE, contract);
 
         assertThat(write(accepted, JANE).text())
-                .contains("-₩100,000\nDelivery: ₩3,000\nAmount to pay: ₩2,865,000");
+                .contains("-₩100,000\nDelivery: ₩3,000\nTotal as ordered: ₩2,865,000");
         assertThat(write(accepted, HANEUL).html()).contains("배송비</td>", ">3,000원</td>");
         assertThat(write(paid, JANE).html()).contains("Delivery: ₩3,000<br>");
         assertThat(write(paid, HANEUL).text()).contains("쿠폰 할인: -100,000원\n배송비: 3,000원\n");

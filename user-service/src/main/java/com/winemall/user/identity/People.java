@@ -7,6 +7,7 @@ import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
@@ -32,12 +33,19 @@ class People implements KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(People.class);
 
+    private final MemberEvents events;
     private final JdbcClient jdbc;
     private final Members members;
     private final ServiceSecret secret;
     private final Clock clock;
 
-    People(JdbcClient jdbc, Members members, ServiceSecret secret, Clock clock) {
+    People(
+            MemberEvents events,
+            JdbcClient jdbc,
+            Members members,
+            ServiceSecret secret,
+            Clock clock) {
+        this.events = events;
         this.jdbc = jdbc;
         this.members = members;
         this.secret = secret;
@@ -50,8 +58,12 @@ class People implements KeepsRows {
         var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
         if (!member.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
+            boolean wasMinor = member.isKnownMinor();
             member.identifyAsAdult(hash, changeAccount(hash));
             members.saveAndFlush(member);
+            if (wasMinor) {
+                events.publishChange(member);
+            }
             log.atInfo().addKeyValue("customerId", id).log("member identified as an adult");
         }
         return member;

@@ -293,7 +293,12 @@ public final class Member extends EntityWithAssignedId<UUID> {
                                 choice.decidedAt(),
                                 choice.source() == AdvertisingChoice.Source.IMPORT,
                                 Objects.requireNonNull(unsubscribeToken));
-        return new Membership(groups(), isUnclaimed(), !emailConfirmed && !isUnclaimed(), decision);
+        return new Membership(
+                groups(),
+                isUnclaimed(),
+                !emailConfirmed && !isUnclaimed(),
+                decision,
+                isKnownMinor() ? true : null);
     }
 
     /// Marks a new member as an imported account, which its customer has to claim by a link.

@@ -95,8 +95,10 @@ class AdvertisingIT {
         assertThat(api.put(wish, Map.of("agreed", true), member.bearer()).outcome())
                 .isEqualTo("403 UNDER_AGE");
         assertThat(events.membership(member.id()).advertising()).isNull();
+        assertThat(events.membership(member.id()).minor()).isTrue();
 
         api.post(check, Map.of("token", "tok_adult"), member.bearer());
+        assertThat(events.membership(member.id()).minor()).isNull();
         api.put(wish, Map.of("agreed", true), member.bearer());
 
         assertThat(decision(member.id()).agreed()).isTrue();

@@ -11,14 +11,24 @@ import org.jspecify.annotations.Nullable;
 /// @param unclaimed true if the merchant has imported the account, and its owner has not claimed it
 /// @param unconfirmed true if the member signed up with the address and has not confirmed it
 /// @param advertising absent if the member has not decided, or has yet to confirm their address
+/// @param minor true if the age check has found a minor and has not been passed since; else absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Membership(
         List<CustomerGroupId> groups,
         boolean unclaimed,
         boolean unconfirmed,
-        @Nullable AdvertisingDecision advertising) {
+        @Nullable AdvertisingDecision advertising,
+        @Nullable Boolean minor) {
 
     public Membership {
         groups = List.copyOf(groups);
+    }
+
+    public Membership(
+            List<CustomerGroupId> groups,
+            boolean unclaimed,
+            boolean unconfirmed,
+            @Nullable AdvertisingDecision advertising) {
+        this(groups, unclaimed, unconfirmed, advertising, null);
     }
 }
