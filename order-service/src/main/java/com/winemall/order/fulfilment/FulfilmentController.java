@@ -306,11 +306,11 @@ class FulfilmentController {
             case Outcome.BoxClosed _ ->
                     throw new ProblemException(
                             OrderProblem.BOX_CLOSED,
-                            "Choose a paid order for delivery that is not packed, not on hold, not itself added to another, and whose box is not full");
+                            "Choose a paid order that was priced for delivery to its zone, that is not packed, not on hold, not itself added to another, and whose box is not full");
             case Outcome.BoxNotPacked _ ->
                     throw new ProblemException(
                             OrderProblem.BOX_NOT_PACKED,
-                            "Several orders share this box. Compare the box with all of them, and mark it as packed first");
+                            "Several orders share this box. Wait for any payment that is under way, compare the box with all of them, and mark it as packed first");
             case Outcome.CountryNotServed _ -> throw NewFulfilment.countryNotServed();
             case Outcome.DeliveryNotOffered _ ->
                     throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);

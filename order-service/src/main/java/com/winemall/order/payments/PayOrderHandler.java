@@ -91,8 +91,7 @@ public class PayOrderHandler {
     private Outcome pay(Attempt attempt, Duration captureWait) {
         var payment = attempt.payment();
         if (payment == null) {
-            return refusal(attempt.order())
-                    .orElseGet(() -> new Outcome.NotPayable(attempt.order()));
+            return refusal(attempt.order()).map(Outcome.class::cast).orElseGet(Outcome.Busy::new);
         }
         try (var watch =
                 watchers.watch(attempt.order(), order -> order.status() != OrderStatus.PAYING)) {

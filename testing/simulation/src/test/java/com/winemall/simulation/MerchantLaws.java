@@ -221,10 +221,9 @@ final class MerchantLaws {
                 .filter(it -> it.kept().isEmpty() && !it.missing().isEmpty())
                 .map(it -> order(it.notes()))
                 .anyMatch(it ->
-                        it.id().equals(it.handover().boxId())
-                                || (it.handover().isAddedToBox()
-                                        && it.status().isEnded()
-                                        && it.bill().deliveryCost() > 0));
+                        it.handover().boxId() != null
+                                && it.status().isEnded()
+                                && (!it.handover().isAddedToBox() || it.bill().deliveryCost() > 0));
     }
 
     private void eachBoxIsPaidFor(OrderNotes notes) {

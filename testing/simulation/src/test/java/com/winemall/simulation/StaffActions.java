@@ -450,7 +450,7 @@ final class StaffActions {
             long costBefore) {
         var notes = turn.notes();
         var unwanted = reason == null ? notes.unwantedAmong(givenBack) : bottles;
-        if (turn.order().status().isEnded() || (reason != null && reason.isShopsFault())) {
+        if (reason == null ? turn.order().status().isEnded() : reason.isShopsFault()) {
             unwanted = Bottles.NONE;
         }
         notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(unwanted));

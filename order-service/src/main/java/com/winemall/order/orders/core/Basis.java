@@ -13,7 +13,7 @@ import java.util.List;
 /// @param sent whether the order's delivery rate applies
 /// @param lines in the sequence of the bill's lines. They are not stored before the bill changes
 /// @param goodwill what staff have refunded as amounts for the whole order
-/// @param deliveryGoodwill what the shop has refunded or waived of the delivery
+/// @param deliveryGoodwill what staff have refunded of the delivery
 /// @param deducted what staff have kept back from refunds
 public record Basis(
         long couponMinimum,
@@ -100,6 +100,14 @@ public record Basis(
 
     boolean keepsNothing() {
         return lines.stream().allMatch(it -> it.kept == 0);
+    }
+
+    /// Returns whether the order keeps units, and staff have refunded no amount for it. If such an
+    /// order costs nothing, its coupon has paid for it.
+    boolean isKeptWithoutGoodwill() {
+        return !keepsNothing()
+                && goodwill + deliveryGoodwill == 0
+                && lines.stream().allMatch(it -> it.goodwill == 0);
     }
 
     /// Returns whether units were cancelled or refunded after the payment.

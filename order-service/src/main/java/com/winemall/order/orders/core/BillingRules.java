@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
 import java.util.List;
 import java.util.Objects;
@@ -27,9 +26,8 @@ record BillingRules(Order order, OrderBatch batch) {
     }
 
     /// Is called before the order ends. It keeps its bill, and its last refund returns all its
-    /// money. Only its customer's cancellation can leave a part for the delivery of the rest of its
-    /// box.
-    void orderEnds(CancelReason why) {
+    /// money. Only its customer's wish can leave a part for the delivery of the rest of its box.
+    void orderEnds(boolean isCustomersWish) {
         if (!order.status().isPaid()) {
             return;
         }
@@ -41,7 +39,7 @@ record BillingRules(Order order, OrderBatch batch) {
                         .toList();
         var after =
                 before.after(
-                        why == CancelReason.CUSTOMER_REQUEST
+                        isCustomersWish
                                 ? member.without(units, units)
                                 : member.without(units, List.of()).with(member.bill().emptied()));
         order.setBasis(after.member(order.id()).basis());
@@ -87,7 +85,9 @@ record BillingRules(Order order, OrderBatch batch) {
         long amount = difference.refund();
         if (amount > 0) {
             var payment = Objects.requireNonNull(batch.payments.find(order));
-            if (order.status().hasLeft() && amount == payment.rest()) {
+            if (order.status().hasLeft()
+                    && amount == payment.rest()
+                    && !order.basis().isKeptWithoutGoodwill()) {
                 order.markRefunded();
             }
             batch.payments.put(payment.partlyRefunded(amount, batch.now));

@@ -33,22 +33,28 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 
     /// Returns the box with the bills that follow from the [Basis] of its orders.
     Box owed() {
-        var shares = deliveryShares();
+        return owed(delivery());
+    }
+
+    private Box owed(long delivery) {
+        var shares = deliveryShares(delivery);
         return with(
                 members.stream()
                         .map(it ->
                                 switch (it.stage()) {
                                     case PAID ->
                                             billed(it, Objects.requireNonNull(shares.get(it.id())));
-                                    case UNPAID ->
-                                            billed(
-                                                    it,
-                                                    Math.max(
-                                                            0,
-                                                            tariff(kept().plus(it.kept()))
-                                                                    - tariff(kept())));
+                                    case UNPAID -> billed(it, increaseBy(it));
                                     case FIXED -> it;
                                 }));
+    }
+
+    /// If the shop has failed to supply all paid orders, it still bears the smallest parcel.
+    private long increaseBy(BoxMember unpaid) {
+        var kept = kept();
+        long covered =
+                kept.bottles() == 0 && kept.counted() > 0 ? rate.lowestPrice() : tariff(kept);
+        return Math.max(0, tariff(kept.plus(unpaid.kept())) - covered);
     }
 
     private static BoxMember billed(BoxMember member, long delivery) {
@@ -56,18 +62,25 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
                 .with(member.basis().withCouponLapsed(member.hasCouponLapsed()));
     }
 
-    /// Returns what the paid orders owe for their delivery together. As with a coupon, keeping
-    /// fewer units never costs more than keeping more of them would.
+    /// Returns what the paid orders owe for their delivery together.
     private long delivery() {
+        return Math.max(0, deliveryBeforeGoodwill() - deliveryGoodwill());
+    }
+
+    private long deliveryGoodwill() {
+        return paid().mapToLong(it -> it.basis().deliveryGoodwill()).sum();
+    }
+
+    private long deliveryCollected() {
+        return paid().mapToLong(it -> it.bill().deliveryCost()).sum();
+    }
+
+    /// As with a coupon, keeping fewer units never costs more than keeping more of them would.
+    private long deliveryBeforeGoodwill() {
         if (tariff(kept()) == 0) {
             return 0;
         }
-        long goodwill =
-                paid().mapToLong(it ->
-                                it.basis().deliveryGoodwill()
-                                        + Math.max(0, it.basis().goodwill() - it.price()))
-                        .sum();
-        return Math.max(0, lowestTariff() - goodwill);
+        return Math.max(0, lowestTariff());
     }
 
     /// The orders are sorted, so that a search that is cut short always has the same result.
@@ -88,9 +101,9 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 
     /// The delivery stays with the orders that have paid it. An increase is kept back from an order
     /// whose wines have become cheaper.
-    private Map<OrderId, Long> deliveryShares() {
+    private Map<OrderId, Long> deliveryShares(long delivery) {
         Map<OrderId, Long> shares = new HashMap<>();
-        long open = delivery();
+        long open = delivery;
         for (boolean mayRise : List.of(false, true)) {
             for (var member : paid().toList()) {
                 long room = Math.max(0, member.bill().total() - member.wines().total());
@@ -103,38 +116,31 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         return shares;
     }
 
-    /// If the shop has failed to supply the first order, it bears the delivery of the others.
     private long tariff(Selection units) {
-        var basis = member(first).basis();
-        boolean hasShopFailed =
-                basis.keepsNothing() && basis.lines().stream().anyMatch(it -> it.shopsFault() > 0);
-        return basis.sent() && !hasShopFailed ? units.deliveryAt(rate) : 0;
+        return member(first).basis().sent() ? units.deliveryAt(rate) : 0;
     }
 
     /// Returns what is owed after the facts of one order have changed. The shop asks for no second
-    /// payment, so what the payments do not cover becomes goodwill, and burdens no later refund.
+    /// payment, and keeps back only the delivery that this change adds. What it has not collected
+    /// therefore neither lowers nor raises a later refund.
     Box after(BoxMember changed) {
         long forWines =
                 changed.isPaid()
                         ? Math.max(0, changed.wines().total() - changed.bill().total())
                         : 0;
         var basis = changed.basis().plusGoodwill(forWines, new AmountFor.WholeOrder());
-        var box = with(changed.with(basis)).owed();
-        long forDelivery =
-                box.delivery() - box.paid().mapToLong(it -> it.bill().deliveryCost()).sum();
-        var billed = box.member(changed.id());
-        return box.with(
-                billed.with(billed.basis().plusGoodwill(forDelivery, new AmountFor.Delivery())));
+        var box = with(changed.with(basis));
+        long added = Math.max(0, box.deliveryBeforeGoodwill() - deliveryBeforeGoodwill());
+        long granted = box.deliveryGoodwill() - deliveryGoodwill();
+        return box.owed(Math.clamp(deliveryCollected() + added - granted, 0, box.delivery()));
     }
 
     /// Returns by how much ordering only the kept units would cost more than the earlier box did.
     long shortfallAgainst(Box before) {
-        long goodwill = paid().mapToLong(it -> it.basis().goodwill()).sum();
-        long delivery =
-                Math.max(
-                        0,
-                        tariff(kept())
-                                - paid().mapToLong(it -> it.basis().deliveryGoodwill()).sum());
+        long goodwill =
+                paid().mapToLong(it -> Math.min(it.basis().goodwill(), it.kept().price())).sum();
+        long waived = Math.max(0, before.delivery() - before.deliveryCollected());
+        long delivery = Math.max(0, tariff(kept()) - waived - deliveryGoodwill());
         return Math.max(
                 0,
                 kept().price()

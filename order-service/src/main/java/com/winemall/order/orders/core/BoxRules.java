@@ -44,6 +44,9 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (!offer.reaches(destination)) {
             return new Outcome.CountryNotServed();
         }
+        if (!isPricedFor(first, destination)) {
+            return new Outcome.BoxClosed();
+        }
         if (order.bill().subtotal() - order.bill().discount()
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
@@ -70,6 +73,22 @@ public record BoxRules(Order order, OrderBatch batch) {
                 && first.replaces() == null
                 && !first.handover().isAddedToBox()
                 && batch.othersInBoxOf(first).size() + 1 < ORDERS_MAX;
+    }
+
+    /// The first order's rate prices the whole box, so it has to be the rate of the box's address.
+    private boolean isPricedFor(Order first, Fulfilment destination) {
+        return BoxMember.of(first).basis().sent()
+                && batch.settings
+                        .fulfilment()
+                        .rateFor(first, destination)
+                        .equals(first.conditions().delivery());
+    }
+
+    /// Returns whether another order of the box is being paid. The contents of the box and the
+    /// price of its delivery depend on the result.
+    boolean awaitsOtherPayment() {
+        return batch.othersInBoxOf(order).stream()
+                .anyMatch(it -> it.status() == OrderStatus.PAYING);
     }
 
     /// Changes the address of all orders in the box that have not left the shop.
@@ -110,16 +129,24 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     /// An order that shares its box is shipped only when all of the box is marked as packed,
     /// because a slip may have been printed before an order was added, cancelled or put on hold.
+    /// Unpaid orders have missed the parcel, and get their own delivery costs again.
     public Outcome ship(Shipment shipment) {
         var others = companions();
         if (order.handover().boxId() != null
                 && order.status() == OrderStatus.PREPARING
                 && order.hold() == null
-                && Stream.concat(Stream.of(order), others.stream())
-                        .anyMatch(it -> it.handover().packedAt() == null)) {
+                && (awaitsOtherPayment()
+                        || Stream.concat(Stream.of(order), others.stream())
+                                .anyMatch(it -> it.handover().packedAt() == null))) {
             return new Outcome.BoxNotPacked();
         }
-        return onHold(others).orElseGet(() -> forAll(others, it -> it.ship(shipment)));
+        var outcome = onHold(others).orElseGet(() -> forAll(others, it -> it.ship(shipment)));
+        if (outcome instanceof Outcome.Done) {
+            batch.othersInBoxOf(order).stream()
+                    .filter(it -> it.status() == OrderStatus.NOTPAYED)
+                    .forEach(this::takeOut);
+        }
+        return outcome;
     }
 
     public Outcome withdrawShipment() {
@@ -161,9 +188,13 @@ public record BoxRules(Order order, OrderBatch batch) {
             if (other.status() == OrderStatus.PREPARING) {
                 rulesOf(other).unpack();
             } else if (wasGivenUp && other.status() == OrderStatus.NOTPAYED) {
-                rulesOf(other).choose(Objects.requireNonNull(other.fulfilment()));
+                takeOut(other);
             }
         }
+    }
+
+    private void takeOut(Order unpaid) {
+        rulesOf(unpaid).choose(Objects.requireNonNull(unpaid.fulfilment()));
     }
 
     /// Returns the other orders that are in the same parcel as this one, or are to go into it.

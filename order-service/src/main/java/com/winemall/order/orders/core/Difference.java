@@ -43,7 +43,15 @@ record Difference(OrderId id, Box before, Box after, long discountLost, long gra
                                 ? billAfter().total()
                                 : Long.MAX_VALUE);
         var member = after.member(id);
-        var basis = member.basis().plusGoodwill(goodwill, subject).plusDeduction(goodwill - excess);
+        long beyondWines =
+                subject instanceof AmountFor.WholeOrder
+                        ? Math.max(0, goodwill - billAfter().wines())
+                        : 0;
+        var basis =
+                member.basis()
+                        .plusGoodwill(goodwill - beyondWines, subject)
+                        .plusGoodwill(beyondWines, new AmountFor.Delivery())
+                        .plusDeduction(goodwill - excess);
         return Optional.of(
                         new Difference(
                                 id,

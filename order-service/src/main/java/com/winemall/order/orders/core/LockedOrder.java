@@ -143,7 +143,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             // order's last event no longer has to be repeated.
             order.setDueAt(null);
         } else {
-            new BillingRules(order, batch).orderEnds(canceled.reason());
+            new BillingRules(order, batch)
+                    .orderEnds(canceled.reason() == CancelReason.CUSTOMER_REQUEST);
             order.end(canceled.reason(), null);
             order.keepWordsOf(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
@@ -262,7 +263,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// Ends the order, and starts to return its money at once. The saga then releases the stock and
     /// the coupon, and answers with [OrderCanceled].
     void end(Order.Cancellation why) {
-        new BillingRules(order, batch).orderEnds(why.reason());
+        end(why, why.reason() == CancelReason.CUSTOMER_REQUEST);
+    }
+
+    void end(Order.Cancellation why, boolean isCustomersWish) {
+        new BillingRules(order, batch).orderEnds(isCustomersWish);
         order.end(why.reason(), batch.askAgainAt());
         order.keepWordsOf(why);
         payment().giveBack(null);

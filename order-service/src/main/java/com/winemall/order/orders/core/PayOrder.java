@@ -25,8 +25,8 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
         /// There is no such order, or it belongs to another customer.
         record NotFound() implements Outcome {}
 
-        /// Too many payments are under way, and this one did not get a turn in time. Nothing has
-        /// changed.
+        /// This payment did not get a turn, because too many are under way, or one for the same
+        /// box. Nothing has changed.
         record Busy() implements Outcome {}
 
         /// This service has not confirmed a payment. The provider's payment window may nevertheless

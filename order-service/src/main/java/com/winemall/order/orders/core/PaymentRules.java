@@ -77,9 +77,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
     /// with the deadline, a cancellation or a second payment.
     ///
-    /// @return the payment, leased for [PaymentSteps#pay]; empty if there is a [#refusal]
+    /// @return the payment, leased for [PaymentSteps#pay]; empty if there is a [#refusal], or while
+    ///   another order of its box is being paid
     public Optional<Payment> start(PaymentToken token) {
         return refusal(order, batch.settings.fulfilment(), batch.now).isPresent()
+                        || new BoxRules(order, batch).awaitsOtherPayment()
                 ? Optional.empty()
                 : Optional.of(attempt(token));
     }

@@ -99,9 +99,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
                         withdrawn,
                         wanted.returnReason(),
                         order.status().hasLeft() && !wanted.restock());
-        return !split.removed().isEmpty()
-                        && split.isEverything()
-                        && order.status().isCancellableAtOnce()
+        return endsWith(split)
                 ? end(split, rest, wanted)
                 : reduce(split, wanted.restock(), difference, wanted.reason(), wanted.message());
     }
@@ -190,8 +188,13 @@ public record ReductionRules(Order order, OrderBatch batch) {
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForStaff(
             List<OrderLine> lines, boolean besideWithdrawals, @Nullable ReturnReason reason) {
+        var payment = captured();
         return Split.of(order.lines(), lines)
-                .map(it -> without(it, withdrawn(it, besideWithdrawals), reason).quote());
+                .map(it ->
+                        payment != null && endsWith(it)
+                                ? ending(it, payment.rest(), reason == ReturnReason.CHANGED_MIND)
+                                : without(it, withdrawn(it, besideWithdrawals), reason))
+                .map(Difference::quote);
     }
 
     private Optional<Outcome> whyNotRefundable() {
@@ -249,13 +252,27 @@ public record ReductionRules(Order order, OrderBatch batch) {
         return new Outcome.Reduced(order, reduction);
     }
 
-    /// Ends an order that has nothing left to send, and refunds it in full. The order keeps its
-    /// lines, and the saga returns their stock.
+    /// An order that ends is refunded in full. Only if that is its customer's wish does it go on
+    /// paying the delivery that the rest of its box needs.
+    private Difference ending(Split split, long rest, boolean isCustomersWish) {
+        var worth = without(split, List.of(), isCustomersWish ? ReturnReason.CHANGED_MIND : null);
+        long forBox = isCustomersWish ? worth.billAfter().total() : 0;
+        return worth.refunding(rest - forBox, new ReduceOrder.AmountFor.WholeOrder()).orElseThrow();
+    }
+
+    private boolean endsWith(Split split) {
+        return !split.removed().isEmpty()
+                && split.isEverything()
+                && order.status().isCancellableAtOnce();
+    }
+
+    /// Ends an order that has nothing left to send. It keeps its lines, and the saga returns their
+    /// stock.
     private Outcome end(Split split, long rest, ReduceOrder wanted) {
-        var difference =
-                without(split, List.of(), null)
-                        .refunding(rest, new ReduceOrder.AmountFor.WholeOrder())
-                        .orElseThrow();
+        boolean isCustomersWish =
+                wanted.returnReason() == ReturnReason.CHANGED_MIND
+                        && (wanted.amount() == null || wanted.amount() < rest);
+        var difference = ending(split, rest, isCustomersWish);
         var reduction =
                 batch.reductions.put(
                         billing()
@@ -270,7 +287,9 @@ public record ReductionRules(Order order, OrderBatch batch) {
         }
         // The cancellation has no message for the customer, because the refund carries it.
         new LockedOrder(order, batch)
-                .end(new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()));
+                .end(
+                        new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()),
+                        isCustomersWish);
         return new Outcome.Reduced(order, reduction);
     }
 

@@ -112,7 +112,7 @@ public record RefundRules(Order order, OrderBatch batch) {
     boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         return (payment.status() == PaymentStatus.RETURNED && order.keptForBox() == 0)
-                || payment.rest() == 0;
+                || (payment.rest() == 0 && !order.basis().isKeptWithoutGoodwill());
     }
 
     @Nullable Reduction reductionOf(Refund refund) {

@@ -165,7 +165,7 @@ class PaymentController {
             case Outcome.Busy _ ->
                     throw new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
-                            "Many customers are paying. Try again in a moment");
+                            "Other payments are under way. Try again in a moment");
             case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
         };
     }

@@ -305,6 +305,31 @@ class BoxRulesTest {
         assertThat(first.payment.refunded()).isEqualTo(refunded);
     }
 
+    @Test
+    void a_box_waits_for_a_payment_that_is_under_way() {
+        add(second, first);
+        does(first, BoxRules::pack);
+        second.paying();
+
+        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+    }
+
+    @Test
+    void an_order_that_was_priced_for_another_zone_takes_no_other() {
+        var rate = new DeliveryRate("Jeju", List.of(new DeliveryPrice(null, 3_000)), null);
+        first.then(it -> it.order().setDeliveryRate(rate));
+
+        assertThat(add(second, first)).isEqualTo(new Outcome.BoxClosed());
+    }
+
+    @Test
+    void an_order_that_got_its_address_from_staff_takes_no_other() {
+        var unpriced = anOrder().paid().then(it -> it.box().changeAddress(TO_ADDRESS, true));
+        assertThat(unpriced.order.fulfilment()).isEqualTo(TO_ADDRESS);
+
+        assertThat(add(second, unpriced)).isEqualTo(new Outcome.BoxClosed());
+    }
+
     private static PaymentProvider.Intent taken(long amount, long refunded) {
         return new PaymentProvider.Intent(
                 PaymentProvider.Money.CAPTURED,

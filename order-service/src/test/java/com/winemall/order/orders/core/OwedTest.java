@@ -8,6 +8,8 @@ import static com.winemall.order.orders.core.StoredOrder.almaviva;
 import static com.winemall.order.orders.core.StoredOrder.anOrderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.DeliveryPrice;
+import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -159,12 +161,135 @@ class OwedTest {
         assertThat(refundsOf(it)).containsExactly(20_000L, 120_000L, 100_000L);
     }
 
+    @Test
+    void the_orders_of_a_box_are_paid_one_after_the_other() {
+        buyWithParcelsOfSix(1);
+        var second = order(5, 10_000, 0);
+        var third = order(5, 10_000, 0);
+        second.authorized();
+
+        third.then(it -> assertThat(it.payment().start(StoredOrder.CARD)).isEmpty());
+        second.committed().answered(new PaymentProvider.Captured());
+
+        assertThat(third.paid().payment.amount()).isEqualTo(80_000);
+    }
+
+    @Test
+    void delivery_that_was_not_collected_is_neither_refunded_nor_kept_back() {
+        var first = buyWithParcelsOfSix(6);
+        var second = buy(1, 10_000);
+        var third = buy(5, 10_000);
+        second.refund(ALMAVIVA, 1, true);
+
+        third.refund(ALMAVIVA, 1, true);
+        third.cancelled();
+
+        assertThat(refundsOf(second)).containsExactly(40_000L);
+        assertThat(refundsOf(third)).containsExactly(10_000L);
+        assertThat(refundsOf(first)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 17", "17, 1"})
+    void a_leaking_bottle_does_not_make_its_box_travel_free(int first, int added) {
+        buyWithParcelsOfSix(first);
+        buy(added, 10_000)
+                .then(it -> it.box().pack())
+                .then(it -> it.box().ship(StoredOrder.PARCEL));
+
+        box.get(first == 1 ? 0 : 1).refund(ALMAVIVA, 1, false);
+
+        assertThat(box).flatMap(OwedTest::refundsOf).containsExactly(10_000L);
+    }
+
+    @Test
+    void if_staff_cancel_the_first_order_the_shop_bears_only_its_parcel() {
+        var first = buyWithParcelsOfSix(1);
+        var added = order(17, 10_000, 0);
+
+        first.refund(ALMAVIVA, 1, true);
+
+        assertThat(refundsOf(first)).containsExactly(40_000L);
+        assertThat(added.paid().payment.rest()).isEqualTo(230_000);
+    }
+
+    @Test
+    void an_order_that_is_paid_after_its_box_has_left_pays_for_its_own_parcel() {
+        var first = buy(1, 60_000);
+        var late = order(1, 40_000, 0);
+
+        first.then(it -> it.box().pack()).then(it -> it.box().ship(StoredOrder.PARCEL));
+        late.paid();
+
+        assertThat(box).map(it -> it.payment.rest()).containsExactly(63_000L, 43_000L);
+    }
+
+    @Test
+    void the_goodwill_of_a_cancelled_order_does_not_pass_to_its_box() {
+        var first = buy(1, 30_000);
+        var added = buy(1, 30_000);
+        added.then(it ->
+                it.reductions().refund(new ReduceOrder(List.of(), 5_000L, "late", null, false)));
+
+        added.cancelled();
+
+        assertThat(refundsOf(first)).isEmpty();
+    }
+
+    @Test
+    void an_order_that_a_coupon_has_paid_is_not_refunded_in_full_with_its_delivery() {
+        var first = order(1, 60_000, 60_000).paid();
+        buy(1, 60_000);
+        var asked = first.refunds.values().iterator().next();
+
+        first.then(it -> it.refunds().answered(asked, new Refunded()));
+
+        assertThat(first.event(OrderRefunded.class))
+                .extracting(OrderRefunded::amount, OrderRefunded::inFull)
+                .containsExactly(3_000L, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CHANGED_MIND, 57000", "DAMAGED, 60000"})
+    void staff_state_whose_wish_it_is_that_an_added_order_ends(ReturnReason reason, long refund) {
+        buy(1, 60_000);
+        var added = buy(1, 60_000);
+        var wanted =
+                new ReduceOrder(
+                        ONE,
+                        null,
+                        "a call",
+                        null,
+                        true,
+                        new ReduceOrder.AmountFor.WholeOrder(),
+                        false,
+                        reason);
+
+        added.then(it -> it.reductions().refund(wanted)).answered(new RefundDue(60_000 - refund));
+
+        assertThat(refundsOf(added)).containsExactly(refund);
+        assertThat(added.order.keptForBox()).isEqualTo(60_000 - refund);
+    }
+
+    /// Begins a box in which every six bottles cost 30,000 won to deliver.
+    private StoredOrder buyWithParcelsOfSix(int bottles) {
+        var rate = new DeliveryRate(null, List.of(new DeliveryPrice(6, 30_000)), null);
+        return order(bottles, 10_000, 0)
+                .then(it -> it.order().setDeliveryRate(rate))
+                .then(it -> it.fulfilment().choose(TO_ADDRESS))
+                .paid();
+    }
+
     private static StoredOrder threeBottlesWithThirtyPercentOff() {
         return anOrderOf(TO_ADDRESS, 90_000, 300_000L, almaviva(3, 100_000)).delivered();
     }
 
     /// Pays for an order, which joins the box of the test's first one.
     private StoredOrder buy(int bottles, long price) {
+        return order(bottles, price, 0).paid();
+    }
+
+    private StoredOrder order(int bottles, long price, long discount) {
         var it =
                 new StoredOrder(
                         Order.placed(
@@ -177,7 +302,7 @@ class OwedTest {
                                 StoredOrder.TIMES,
                                 StoredOrder.NOON));
         it.vat = new Vat(BigDecimal.TEN);
-        it.priced(0, null, almaviva(bottles, price));
+        it.priced(discount, null, almaviva(bottles, price));
         if (!box.isEmpty()) {
             var first = box.getFirst();
             it.beside(first)
@@ -188,7 +313,7 @@ class OwedTest {
                                             .addTo(locked.batch().get(first.order.id()).order()));
         }
         box.add(it);
-        return it.paid();
+        return it;
     }
 
     private static long vatOwed(StoredOrder alone) {
