@@ -65,7 +65,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the cost of a delivery
+      summary: Get the cost of delivery to a place
       tags:
       - Address
   /api/addresses/rules:
@@ -9896,6 +9896,8 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ZoneForm"
+          maxItems: 30
+          minItems: 0
       required:
       - cost
       - countries
@@ -9961,16 +9963,23 @@ components:
         bottles:
           type: integer
           format: int32
+          maximum: 1000000
+          minimum: 0
         country:
           type: string
+          maxLength: 2
+          minLength: 0
         orderId:
           type: string
           format: uuid
         postalCode:
           type: string
+          maxLength: 20
+          minLength: 0
         subtotal:
           type: integer
           format: int64
+          minimum: 0
     DeliveryQuote:
       type: object
       properties:
@@ -10004,7 +10013,6 @@ components:
             $ref: "#/components/schemas/DeliveryPrice"
       required:
       - countries
-      - name
       - postalCodes
       - prices
     DirectoryEntry:
@@ -12531,9 +12539,9 @@ components:
         deliveryFreeFrom:
           type: integer
           format: int64
-        pickup:
-          type: boolean
         deliveryVaries:
+          type: boolean
+        pickup:
           type: boolean
       required:
       - delivery
@@ -16025,19 +16033,32 @@ components:
           type: array
           items:
             type: string
+          maxItems: 250
+          minItems: 0
         freeFrom:
           type: integer
           format: int64
+          maximum: 1000000000
+          minimum: 0
         name:
           type: string
+          maxLength: 40
+          minLength: 1
+          pattern: ^\s*\S
         postalCodes:
           type: array
           items:
             type: string
+            maxLength: 24
+            minLength: 0
+          maxItems: 200
+          minItems: 0
         prices:
           type: array
           items:
             $ref: "#/components/schemas/ZonePriceForm"
+          maxItems: 12
+          minItems: 1
       required:
       - countries
       - name
@@ -16049,9 +16070,13 @@ components:
         cost:
           type: integer
           format: int64
+          maximum: 1000000000
+          minimum: 0
         upTo:
           type: integer
           format: int32
+          maximum: 10000
+          minimum: 1
       required:
       - cost
   securitySchemes:

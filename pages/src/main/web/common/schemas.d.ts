@@ -1281,7 +1281,7 @@ export interface components {
         DeliveryZone: {
             countries: string[];
             freeFrom?: number;
-            name: string;
+            name?: string;
             postalCodes: string[];
             prices: components["schemas"]["DeliveryPrice"][];
         };
@@ -2000,8 +2000,8 @@ export interface components {
             delivery: boolean;
             deliveryCost: number;
             deliveryFreeFrom?: number;
-            pickup: boolean;
             deliveryVaries: boolean;
+            pickup: boolean;
         };
         OfferedRepair: {
             name: string;
