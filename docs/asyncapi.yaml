@@ -5497,6 +5497,19 @@ components:
               groups: []
               unclaimed: false
               unconfirmed: false
+        - name: minor
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 2
+            email: sommelier@example.com
+            name: Kim Sommelier
+            locale: en
+            at: "2026-01-02T03:04:05.006007Z"
+            membership:
+              groups: []
+              unclaimed: false
+              unconfirmed: false
+              minor: true
     CustomerBecameVip:
       name: CustomerBecameVip
       description: A member became a VIP by a paid order of 100 bottles or more.
@@ -6064,6 +6077,9 @@ components:
           allOf:
             - $ref: "#/components/schemas/AdvertisingDecision"
           description: "absent if the member has not decided, or has yet to confirm their address"
+        minor:
+          type: boolean
+          description: true if the age check has found a minor and has not been passed since; else absent
       description: What decides which mails a member gets.
     OrderId:
       type: string
