@@ -14,8 +14,14 @@ import { prepareStripe } from "./stripe";
 
 type Payer = { fullName: string; email: string; phone: string };
 
-/** @property payer the details with which the form starts, if the provider asks who is paying */
-type Prepared = { amount: number; pay: Pay; payer?: Payer };
+type Prepared = {
+  amount: number;
+  pay: Pay;
+  /** The details with which the form starts, if the provider asks who is paying. */
+  payer?: Payer;
+  /** Asks whether the order costs more by now, if the provider's token is good for any amount. */
+  isOutdated?: () => Promise<boolean>;
+};
 
 /**
  * The page on which the customer pays if the provider's payment window needs a script in the shop's
@@ -43,7 +49,11 @@ export function PaymentPage({ id }: { id: string }) {
     void run(async () => {
       const { token, refusal } = await withProvider(() => prepared.pay(fields));
       setRefusal(refusal);
-      if (token) finish(token);
+      if (!token) return;
+      if (!(await prepared.isOutdated?.())) return finish(token);
+      setRefusal(text.totalRose);
+      setPrepared(undefined);
+      setPrepared(await prepare(id, card.current!));
     });
   };
   useEffect(() => void (approved ? finish(approved) : start()), []);
@@ -79,13 +89,15 @@ export function PaymentPage({ id }: { id: string }) {
 async function prepare(id: string, card: HTMLElement): Promise<Prepared> {
   const session = await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }));
   const { amount } = session;
+  const loadOrder = () => get(apiPath("/api/orders/{id}", { id }));
   if (session.parameters?.provider === "STRIPE") {
-    return { amount, pay: await withProvider(() => prepareStripe(session, card)) };
+    return {
+      amount,
+      pay: await withProvider(() => prepareStripe(session, card)),
+      isOutdated: async () => (await loadOrder()).total > amount,
+    };
   }
-  const [member, order] = await Promise.all([
-    get("/api/users/me"),
-    get(apiPath("/api/orders/{id}", { id })),
-  ]);
+  const [member, order] = await Promise.all([get("/api/users/me"), loadOrder()]);
   return {
     amount,
     pay: await withProvider(() => preparePortOne(id, session, member)),

@@ -128,6 +128,23 @@ window.PortOne = {
     }
 
     @Test
+    void a_total_that_rises_while_stripes_form_is_open_is_shown_before_it_is_paid(Page page) {
+        shop.window = Map.of("provider", "STRIPE", "amount", "45000000");
+        StorefrontIT.logIn(page, address);
+        serve(page, STRIPE, STRIPE_JS);
+        page.navigate(address + "/pay/" + FakeShop.UNPAID);
+        assertThat(button(page, "Pay 450,000 won")).isVisible();
+
+        shop.orders.get(FakeShop.UNPAID).put("total", 453_000);
+        button(page, "Pay 450,000 won").click();
+
+        assertThat(page.getByText("The total of your order has risen")).isVisible();
+        assertThat(shop.orders.get(FakeShop.UNPAID)).containsEntry("status", "NOTPAYED");
+        button(page, "Pay 453,000 won").click();
+        page.waitForURL(Pattern.compile("/orders/"));
+    }
+
+    @Test
     void portones_window_gets_what_each_company_demands(Page page) {
         shop.window =
                 Map.of(
