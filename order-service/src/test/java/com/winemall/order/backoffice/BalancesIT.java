@@ -2,11 +2,13 @@ package com.winemall.order.backoffice;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
@@ -19,11 +21,13 @@ import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.payments.RememberingProvider;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
 
 /// What the audit reads about an order's money. It reports an order unless the booked amount, less
 /// the unbooked refunds, is what is owed.
@@ -66,11 +70,7 @@ class BalancesIT {
 
     @Test
     void a_delivery_that_the_terms_do_not_ask_for_shows_although_bill_and_payment_agree() {
-        var order = shop.pay(toSeoul());
-
-        plant(
-                "update customer_order set delivery_rate = jsonb_set(delivery_rate, '{freeFrom}', '50000') where id = ?",
-                order);
+        var order = paidWithFreeDeliveryFrom(50_000);
 
         assertThat(balanceOf(order)).isEqualTo(new Balance(82_000, 0, 79_000));
     }
@@ -135,41 +135,77 @@ class BalancesIT {
 
     @Test
     void an_order_is_priced_with_its_whole_box_and_checked_when_any_of_it_changes() {
-        var first = shop.pay(toSeoul());
-        plant(
-                "update customer_order set delivery_rate = jsonb_set(delivery_rate, '{freeFrom}', '100000') where id = ?",
-                first);
-        var added = toSeoul();
-        shop.customer
-                .put("/api/orders/" + added + "/box", "{\"orderId\":\"%s\"}".formatted(first))
-                .expect(200);
-        shop.pay(added);
+        var first = paidWithFreeDeliveryFrom(100_000);
+        var added = shop.pay(addedTo(first));
         shop.awaitRefunds(first, "REFUNDED");
         var since = Instant.now();
 
         shop.customer.post(added, "cancellation").expect(202);
         shop.awaitRefunds(added, "REFUNDED");
-        // A payment is compared with the provider only after the grace period.
-        plant(
-                "update payment set updated_at = now() - interval '15 seconds' where order_id = ?",
-                added);
 
         assertThat(balanceOf(first)).isEqualTo(new Balance(79_000, 0, 79_000));
         assertThat(balanceOf(added)).isEqualTo(new Balance(3_000, 0, 3_000));
         assertThat(shop.admin.get("/audit/changes?since=" + since).expect(200).body().toString())
                 .contains(first.toString());
-        assertThat(shop.brokenChecksSince(since))
-                .noneMatch(it -> it.contains(first.toString()) || it.contains(added.toString()));
+        assertNoFindings(since, first, added);
+    }
+
+    @Test
+    void an_order_that_staff_end_at_its_customers_wish_pays_for_its_box_until_that_ends() {
+        var since = Instant.now();
+        var first = paidWithFreeDeliveryFrom(100_000);
+        var added = shop.pay(addedTo(first));
+        shop.awaitRefunds(first, "REFUNDED");
+
+        endByStaff(added, ReturnReason.CHANGED_MIND);
+        shop.awaitRefunds(added, "REFUNDED");
+
+        assertThat(balanceOf(first)).isEqualTo(new Balance(79_000, 0, 79_000));
+        assertThat(balanceOf(added)).isEqualTo(new Balance(3_000, 0, 3_000));
+        assertNoFindings(since, first, added);
+
+        endByStaff(first, ReturnReason.CHANGED_MIND);
+        shop.awaitRefunds(first, "REFUNDED", "REFUNDED");
+        shop.awaitRefunds(added, "REFUNDED", "REFUNDED");
+
+        assertThat(balanceOf(first)).isEqualTo(new Balance(0, 0, 0));
+        assertThat(balanceOf(added)).isEqualTo(new Balance(0, 0, 0));
+        assertNoFindings(since, first, added);
+    }
+
+    @Test
+    void delivery_that_the_shop_has_waived_is_not_owed() {
+        var since = Instant.now();
+        var first = paidWithFreeDeliveryFrom(500_000);
+        var added = shop.pay(addedTo(first));
+
+        endByStaff(first, ReturnReason.DAMAGED);
+        shop.awaitRefunds(first, "REFUNDED");
+
+        assertThat(balanceOf(first)).isEqualTo(new Balance(0, 0, 0));
+        assertThat(balanceOf(added)).isEqualTo(new Balance(79_000, 0, 79_000));
+        assertNoFindings(since, first, added);
+    }
+
+    @Test
+    void an_order_that_has_missed_its_box_owes_its_own_delivery() {
+        var since = Instant.now();
+        var first = shop.pay(toSeoul());
+        var late = addedTo(first);
+
+        shop.admin.post(first, "packing").expect(200);
+        shop.deliver(first);
+        shop.pay(late);
+
+        assertThat(balanceOf(first)).isEqualTo(new Balance(82_000, 0, 82_000));
+        assertThat(balanceOf(late)).isEqualTo(new Balance(82_000, 0, 82_000));
+        assertNoFindings(since, first, late);
     }
 
     @Test
     void quotes_for_two_orders_of_a_box_do_not_deadlock() {
-        var box = List.of(shop.pay(toSeoul()), toSeoul());
-        shop.customer
-                .put(
-                        "/api/orders/" + box.getLast() + "/box",
-                        "{\"orderId\":\"%s\"}".formatted(box.getFirst()))
-                .expect(200);
+        var first = shop.pay(toSeoul());
+        var box = List.of(first, addedTo(first));
         var body =
                 "{\"lines\":[{\"productId\":\"%s\",\"quantity\":1}]}"
                         .formatted(
@@ -196,6 +232,52 @@ class BalancesIT {
 
     private OrderId toSeoul() {
         return shop.accept(shop.order(TO_SEOUL).orderId(), Shop.DISCOUNT, 3_000);
+    }
+
+    /// The order has paid for its delivery before its rate is changed.
+    private OrderId paidWithFreeDeliveryFrom(long subtotal) {
+        var order = shop.pay(toSeoul());
+        plant(
+                "update customer_order set delivery_rate = jsonb_set(delivery_rate, '{freeFrom}', '%d') where id = ?"
+                        .formatted(subtotal),
+                order);
+        return order;
+    }
+
+    private OrderId addedTo(OrderId first) {
+        var added = toSeoul();
+        shop.customer
+                .put("/api/orders/" + added + "/box", "{\"orderId\":\"%s\"}".formatted(first))
+                .expect(200);
+        return added;
+    }
+
+    private void endByStaff(OrderId order, ReturnReason reason) {
+        var body =
+                Map.of(
+                        "lines",
+                        Shop.LINES,
+                        "reason",
+                        "a call",
+                        "restock",
+                        true,
+                        "returnReason",
+                        reason);
+        shop.admin.post(order, "refunds", JsonMapper.shared().writeValueAsString(body)).expect(201);
+        var payment =
+                jdbc.sql("select status from payment where order_id = ?").param(order.value());
+        await().until(() -> payment.query(String.class).single().equals("RETURNED"));
+    }
+
+    private void assertNoFindings(Instant since, OrderId first, OrderId added) {
+        // A payment is compared with the provider only after the grace period.
+        for (var order : List.of(first, added)) {
+            plant(
+                    "update payment set updated_at = now() - interval '15 seconds' where order_id = ?",
+                    order);
+        }
+        assertThat(shop.brokenChecksSince(since))
+                .noneMatch(it -> it.contains(first.toString()) || it.contains(added.toString()));
     }
 
     private void plant(String change, OrderId order) {
