@@ -1,5 +1,5 @@
 import { messages } from "../messages";
-import type { AddressProps } from "./addressSlot";
+import type { AddressProps } from "./laterSlots";
 import type { OrderProps } from "./order/OrderProps";
 import { useLaterPages } from "./useLaterPages";
 

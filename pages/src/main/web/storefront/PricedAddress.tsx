@@ -7,7 +7,7 @@ import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { messages } from "../messages";
 import { delivery as text } from "../messages/later";
-import type { AddressProps, Pricing } from "./addressSlot";
+import type { AddressProps, Pricing } from "./laterSlots";
 
 /** The milliseconds without a change after which the price is asked for. */
 const TYPING_PAUSE = 300;

@@ -5,7 +5,7 @@ import "./storefront.css";
 import { render } from "preact";
 import { Router, type Route } from "../common/router";
 import { isLoggedIn } from "../common/session";
-import { addressSlot } from "./addressSlot";
+import { laterSlots } from "./laterSlots";
 import { LaterAddressFields, LaterAddToBox } from "./LaterAddressFields";
 import { LaterPage } from "./LaterPage";
 import { laterPart } from "./laterPart";
@@ -31,9 +31,9 @@ const routes: Route[] = [
   ]),
 ];
 
-addressSlot.Fields = LaterAddressFields;
-addressSlot.AddToBox = LaterAddToBox;
-addressSlot.CancellationRefund = laterPart((later) => later.CancellationRefund);
+laterSlots.AddressFields = LaterAddressFields;
+laterSlots.AddToBox = LaterAddToBox;
+laterSlots.CancellationRefund = laterPart((later) => later.CancellationRefund);
 
 const page = <Router routes={routes} NotFound={NotFoundPage} />;
 

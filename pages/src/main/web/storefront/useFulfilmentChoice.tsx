@@ -6,7 +6,7 @@ import { money } from "../common/format";
 import { localized } from "../common/language";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
-import { addressSlot, type Goods } from "./addressSlot";
+import { laterSlots, type Goods } from "./laterSlots";
 
 const DELIVERY = "DELIVERY";
 
@@ -55,7 +55,7 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, is
               </p>
             )}
           </div>
-          {place === DELIVERY && <addressSlot.Fields pricing={pricing} />}
+          {place === DELIVERY && <laterSlots.AddressFields pricing={pricing} />}
         </form>
       )}
       {pricing && !quote ? (

@@ -15,7 +15,7 @@ import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
 import { bottlesOf } from "./facts";
 import type { Problem } from "../../common/session";
-import { addressSlot } from "../addressSlot";
+import { laterSlots } from "../laterSlots";
 
 /** Seconds left at which screen readers announce the time. */
 const TOLD_AT = [300, 120, 60, 30];
@@ -85,7 +85,7 @@ export function AwaitingPayment({
       {order.couponCode && order.discount === 0 && <p class="notice">{text.couponLost}</p>}
       {!isDeclined && <Failure of={problem} />}
       {!order.boxId && total > order.subtotal - order.discount && (
-        <addressSlot.AddToBox order={order} reload={reload} isFolded={title !== undefined} />
+        <laterSlots.AddToBox order={order} reload={reload} isFolded={title !== undefined} />
       )}
       {fields}
       <div class="row">

@@ -4,7 +4,7 @@ import { messages } from "../../messages";
 import type { Order } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { postOnce } from "../../common/postOnce";
-import { addressSlot } from "../addressSlot";
+import { laterSlots } from "../laterSlots";
 import type { OrderProps } from "./OrderProps";
 
 export const isPaid = ({ status }: Order) => status === "PREPARING" || status === "READY";
@@ -32,7 +32,7 @@ export function CancelButton({
       action={() => cancel(props, {})}
     >
       {isPaid(props.order) ? (
-        isOpen && <addressSlot.CancellationRefund order={props.order} />
+        isOpen && <laterSlots.CancellationRefund order={props.order} />
       ) : (
         <p>{text.unpaid}</p>
       )}

@@ -11,14 +11,14 @@ export type Pricing = { goods: Goods; onQuote: (quote: Api["DeliveryQuote"] | un
 export type AddressProps = { pricing?: Pricing | undefined };
 
 /**
- * Holds the address fields, which index.tsx sets to `LaterAddressFields`. The checkout cannot
- * import that component, because it loads the later pages, and some of those import the checkout.
+ * Holds the parts of the later download that the first pages show. index.tsx fills the slots. The
+ * checkout cannot import such a part, because it loads the later pages, which import the checkout.
  * Loading it separately would split the first download into more files.
  */
-export const addressSlot: {
-  Fields: ComponentType<AddressProps>;
-  /** The offer to add an order to an earlier one, which is loaded in the same way. */
+export const laterSlots: {
+  AddressFields: ComponentType<AddressProps>;
+  /** The offer to add an order to an earlier one. */
   AddToBox: ComponentType<OrderProps & { isFolded: boolean }>;
   /** What cancelling a paid order refunds, which depends on its box. */
   CancellationRefund: ComponentType<Pick<OrderProps, "order">>;
-} = { Fields: () => null, AddToBox: () => null, CancellationRefund: () => null };
+} = { AddressFields: () => null, AddToBox: () => null, CancellationRefund: () => null };

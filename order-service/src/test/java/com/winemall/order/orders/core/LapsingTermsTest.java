@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// The orders have a coupon for 30 % from 300,000 won, and free delivery from 100,000 won.
-class ThresholdsTest {
+class LapsingTermsTest {
 
     private final StoredOrder it =
             anOrderOf(TO_ADDRESS, 99_000, 300_000L, almaviva(1, 30_000), barolo(1, 300_000));
