@@ -72,7 +72,7 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, is
       )}
     </>
   );
-  return { deliveryCost, fields };
+  return { deliveryCost, fields, isDelivery: place === DELIVERY };
 }
 
 const costOfDelivery = (offered: FulfilmentTypes | Api["Conditions"], subtotal: number) =>

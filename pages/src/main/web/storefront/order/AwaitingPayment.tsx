@@ -37,7 +37,7 @@ export function AwaitingPayment({
   // Orders from releases and queues had no checkout, so the customer chooses pick-up or delivery
   // here.
   const form = useRef<HTMLFormElement>(null);
-  const { deliveryCost, fields } = useFulfilmentChoice(form, order, !order.fulfilment);
+  const { deliveryCost, fields, isDelivery } = useFulfilmentChoice(form, order, !order.fulfilment);
   const total = fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total;
 
   useEffect(() => {
@@ -84,7 +84,8 @@ export function AwaitingPayment({
       </p>
       {order.couponCode && order.discount === 0 && <p class="notice">{text.couponLost}</p>}
       {!isDeclined && <Failure of={problem} />}
-      {!order.boxId && total > order.subtotal - order.discount && (
+      {/* Even an order with free delivery can earn the first order's delivery back. */}
+      {!order.boxId && (isDelivery || order.fulfilment?.address) && (
         <laterSlots.AddToBox order={order} reload={reload} isFolded={title !== undefined} />
       )}
       {fields}
