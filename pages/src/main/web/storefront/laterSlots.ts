@@ -20,5 +20,5 @@ export const laterSlots: {
   /** The offer to add an order to an earlier one. */
   AddToBox: ComponentType<OrderProps & { isFolded: boolean }>;
   /** What cancelling a paid order refunds, which depends on its box. */
-  CancellationRefund: ComponentType<Pick<OrderProps, "order">>;
+  CancellationRefund: ComponentType<{ order: Order; onReady: (isReady: boolean) => void }>;
 } = { AddressFields: () => null, AddToBox: () => null, CancellationRefund: () => null };

@@ -21,6 +21,7 @@ export function CancelButton({
   ...props
 }: OrderProps & { label: string; large?: boolean }) {
   const [isOpen, setOpen] = useState(false);
+  const [isReady, onReady] = useState(false);
   const text = messages.cancel;
   return (
     <ConfirmButton
@@ -29,10 +30,11 @@ export function CancelButton({
       keep={text.keep}
       class={large ? "large" : ""}
       onToggle={setOpen}
+      isBlocked={isPaid(props.order) && !!props.order.boxId && !isReady}
       action={() => cancel(props, {})}
     >
       {isPaid(props.order) ? (
-        isOpen && <laterSlots.CancellationRefund order={props.order} />
+        isOpen && <laterSlots.CancellationRefund order={props.order} onReady={onReady} />
       ) : (
         <p>{text.unpaid}</p>
       )}

@@ -1,3 +1,4 @@
+import { useLayoutEffect } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
@@ -8,12 +9,24 @@ import { LostTerms } from "./GiveUpButton";
 /**
  * Says what cancelling a whole paid order refunds. An order that was added to a box needs a quote,
  * because the rest of the box may lose its free delivery.
+ *
+ * @param onReady is told whether the refund is shown
  */
-export function CancellationRefund({ order }: { order: Order }) {
+export function CancellationRefund({
+  order,
+  onReady,
+}: {
+  order: Order;
+  onReady: (isReady: boolean) => void;
+}) {
   const text = orderTexts.shrinking;
   const isAdded = order.boxId && order.boxId !== order.id;
   const lines = order.lines.map(({ productId, quantity }) => ({ productId, quantity }));
   const { quote, problem } = useQuote(order, isAdded ? { lines } : undefined);
+  useLayoutEffect(() => {
+    onReady(!isAdded || !!quote);
+    return () => onReady(false);
+  }, [isAdded, quote]);
   return (
     <div class="stack" role="status">
       {!isAdded && <p>{text.inFull}</p>}
