@@ -13485,6 +13485,9 @@ components:
           type: string
           enum:
           - CARD
+        shownTotal:
+          type: integer
+          format: int64
         token:
           type: string
           maxLength: 2000

@@ -2290,6 +2290,7 @@ export interface components {
         };
         PaymentRequest: {
             method: "CARD";
+            shownTotal?: number;
             token: string;
         };
         PaymentSession: {

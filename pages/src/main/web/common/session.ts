@@ -205,3 +205,9 @@ export const getText = (path: PathFor<"GET">) => callForText("GET", path, {});
 /** Fetches a file as bytes. Reading it as text would drop the byte order mark that Excel needs. */
 export const getFile = (path: PathFor<"GET">, type: string) =>
   callForFile("GET", path, { headers: { Accept: type, "Accept-Language": language } });
+
+/**
+ * The key under which the tab keeps the amount that the payment page shows. The payment names that
+ * amount, so that the shop charges no more.
+ */
+export const shownTotalKey = (orderId: string) => `total:${orderId}`;

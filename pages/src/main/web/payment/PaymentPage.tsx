@@ -6,7 +6,7 @@ import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { money } from "../common/format";
 import { Page } from "../common/Page";
-import { call, get } from "../common/session";
+import { call, get, shownTotalKey } from "../common/session";
 import { useAction } from "../common/useAction";
 import { preparePortOne } from "./portOne";
 import { withProvider, type Pay } from "./script";
@@ -14,14 +14,8 @@ import { prepareStripe } from "./stripe";
 
 type Payer = { fullName: string; email: string; phone: string };
 
-type Prepared = {
-  amount: number;
-  pay: Pay;
-  /** The details with which the form starts, if the provider asks who is paying. */
-  payer?: Payer;
-  /** Asks whether the order costs more by now, if the provider's token is good for any amount. */
-  isOutdated?: () => Promise<boolean>;
-};
+/** @property payer the details with which the form starts, if the provider asks who is paying */
+type Prepared = { amount: number; pay: Pay; payer?: Payer };
 
 /**
  * The page on which the customer pays if the provider's payment window needs a script in the shop's
@@ -47,13 +41,10 @@ export function PaymentPage({ id }: { id: string }) {
     const fields = fieldsOf(event);
     if (!prepared) return void start();
     void run(async () => {
+      sessionStorage.setItem(shownTotalKey(id), `${prepared.amount}`);
       const { token, refusal } = await withProvider(() => prepared.pay(fields));
       setRefusal(refusal);
-      if (!token) return;
-      if (!(await prepared.isOutdated?.())) return finish(token);
-      setRefusal(text.totalRose);
-      setPrepared(undefined);
-      setPrepared(await prepare(id, card.current!));
+      if (token) finish(token);
     });
   };
   useEffect(() => void (approved ? finish(approved) : start()), []);
@@ -89,15 +80,13 @@ export function PaymentPage({ id }: { id: string }) {
 async function prepare(id: string, card: HTMLElement): Promise<Prepared> {
   const session = await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }));
   const { amount } = session;
-  const loadOrder = () => get(apiPath("/api/orders/{id}", { id }));
   if (session.parameters?.provider === "STRIPE") {
-    return {
-      amount,
-      pay: await withProvider(() => prepareStripe(session, card)),
-      isOutdated: async () => (await loadOrder()).total > amount,
-    };
+    return { amount, pay: await withProvider(() => prepareStripe(session, card)) };
   }
-  const [member, order] = await Promise.all([get("/api/users/me"), loadOrder()]);
+  const [member, order] = await Promise.all([
+    get("/api/users/me"),
+    get(apiPath("/api/orders/{id}", { id })),
+  ]);
   return {
     amount,
     pay: await withProvider(() => preparePortOne(id, session, member)),

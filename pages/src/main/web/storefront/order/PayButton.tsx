@@ -4,7 +4,7 @@ import { messages } from "../../messages";
 import type { Fulfilment, Order } from "../../common/api";
 import { money } from "../../common/format";
 import { go } from "../../common/router";
-import { Away, call, Refused } from "../../common/session";
+import { Away, call, Refused, shownTotalKey } from "../../common/session";
 import { shop } from "../../common/shop";
 import { Failure } from "../../common/Failure";
 import { repeatWhileAway } from "../../common/postOnce";
@@ -32,7 +32,11 @@ export function PayButton({ order, total, form }: Props) {
     if (form.current && !form.current.reportValidity()) return;
     const fulfilment = fulfilmentIn(form.current);
     return run(async () => {
-      const { url } = await repeatWhileAway(() => startSession(order.id, fulfilment), ATTEMPTS);
+      const { url, amount } = await repeatWhileAway(
+        () => startSession(order.id, fulfilment),
+        ATTEMPTS,
+      );
+      sessionStorage.setItem(shownTotalKey(order.id), `${amount}`);
       leaveNote(order);
       go(url);
     });

@@ -3,7 +3,7 @@ import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import { Away, Refused, type Problem } from "../../common/session";
+import { Away, Refused, shownTotalKey, type Problem } from "../../common/session";
 import { noteOf } from "./checkoutNote";
 
 /** What came of a payment. It is empty if the page had none to complete. */
@@ -51,7 +51,10 @@ export function usePayment(id: string) {
 async function pay(id: string, token: string): Promise<Payment> {
   try {
     const path = apiPath("/api/orders/{id}/payment", { id });
-    return { answer: await payOnce(path, { method: "CARD", token }) };
+    const shown = sessionStorage.getItem(shownTotalKey(id));
+    return {
+      answer: await payOnce(path, { method: "CARD", token, ...(shown && { shownTotal: +shown }) }),
+    };
   } catch (error) {
     if (error instanceof Away) return { problem: { status: 0, code: "AWAY" } };
     if (!(error instanceof Refused)) throw error;

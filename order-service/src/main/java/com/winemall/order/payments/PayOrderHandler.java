@@ -80,18 +80,23 @@ public class PayOrderHandler {
                             it ->
                                     new Attempt(
                                             it.order(),
-                                            it.payment().start(command.token()).orElse(null)))
-                    .map(attempt -> pay(attempt, captureWait))
+                                            it.payment()
+                                                    .start(command.token(), command.shownTotal())
+                                                    .orElse(null)))
+                    .map(attempt -> pay(command, attempt, captureWait))
                     .orElseGet(Outcome.NotFound::new);
         } finally {
             turns.onComplete();
         }
     }
 
-    private Outcome pay(Attempt attempt, Duration captureWait) {
+    private Outcome pay(PayOrder command, Attempt attempt, Duration captureWait) {
         var payment = attempt.payment();
         if (payment == null) {
-            return refusal(attempt.order()).map(Outcome.class::cast).orElseGet(Outcome.Busy::new);
+            return refusal(attempt.order())
+                    .or(() -> PaymentRules.totalRose(attempt.order(), command.shownTotal()))
+                    .map(Outcome.class::cast)
+                    .orElseGet(Outcome.Busy::new);
         }
         try (var watch =
                 watchers.watch(attempt.order(), order -> order.status() != OrderStatus.PAYING)) {

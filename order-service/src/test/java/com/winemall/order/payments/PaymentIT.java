@@ -113,6 +113,19 @@ class PaymentIT {
     }
 
     @Test
+    void a_total_above_the_one_that_was_shown_is_refused() {
+        var path = "/api/orders/" + shop.accepted();
+
+        customer.post(
+                        path + "/payment",
+                        "{\"method\":\"CARD\",\"token\":\"tok_ok\",\"shownTotal\":%d}"
+                                .formatted(TOTAL - 1))
+                .assertProblem(409, "TOTAL_ROSE");
+
+        assertThat(customer.get(path).text("status")).isEqualTo("NOTPAYED");
+    }
+
+    @Test
     void money_is_captured_only_after_the_stock_is_committed() {
         var order = shop.accepted();
         var answer = shop.startPaying(order, customer);

@@ -754,25 +754,34 @@ final class FakeShop {
         var order = orders.get(request.pathVariable("id"));
         return request.bodyToMono(OBJECT)
                 .flatMap(body ->
-                        switch (text(body, "token")) {
-                            case "tok_declined" ->
-                                    ServerResponse.status(PAYMENT_REQUIRED)
-                                            .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                                            .bodyValue(
-                                                    Map.of(
-                                                            "status",
-                                                            402,
-                                                            "code",
-                                                            "PAYMENT_DECLINED",
-                                                            "noMoneyMoved",
-                                                            true));
-                            case "tok_slow" ->
-                                    Mono.delay(Duration.ofSeconds(3))
-                                            .then(Mono.defer(() -> paid(order)));
-                            // The provider's webhook is faster than the browser.
-                            case "pay_reported" -> paid(order).then(Mono.defer(() -> paid(order)));
-                            default -> paid(order);
-                        });
+                        hasRisen(order, body)
+                                ? problem(CONFLICT, "TOTAL_ROSE")
+                                : switch (text(body, "token")) {
+                                    case "tok_declined" ->
+                                            ServerResponse.status(PAYMENT_REQUIRED)
+                                                    .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+                                                    .bodyValue(
+                                                            Map.of(
+                                                                    "status",
+                                                                    402,
+                                                                    "code",
+                                                                    "PAYMENT_DECLINED",
+                                                                    "noMoneyMoved",
+                                                                    true));
+                                    case "tok_slow" ->
+                                            Mono.delay(Duration.ofSeconds(3))
+                                                    .then(Mono.defer(() -> paid(order)));
+                                    // The provider's webhook is faster than the browser.
+                                    case "pay_reported" ->
+                                            paid(order).then(Mono.defer(() -> paid(order)));
+                                    default -> paid(order);
+                                });
+    }
+
+    private static boolean hasRisen(Map<String, Object> order, Map<String, Object> payment) {
+        return payment.get("shownTotal") instanceof Number shown
+                && order.get("total") instanceof Number total
+                && total.longValue() > shown.longValue();
     }
 
     private Mono<ServerResponse> startPayment(ServerRequest request) {

@@ -138,10 +138,12 @@ window.PortOne = {
         shop.orders.get(FakeShop.UNPAID).put("total", 453_000);
         button(page, "Pay 450,000 won").click();
 
-        assertThat(page.getByText("The total of your order has risen")).isVisible();
+        assertThat(page.getByText("The total has risen")).isVisible();
         assertThat(shop.orders.get(FakeShop.UNPAID)).containsEntry("status", "NOTPAYED");
         button(page, "Pay 453,000 won").click();
-        page.waitForURL(Pattern.compile("/orders/"));
+        page.waitForURL(Pattern.compile("/pay/"));
+        button(page, "Pay 453,000 won").click();
+        assertThat(page.getByText("You paid 453,000 won.")).isVisible();
     }
 
     @Test

@@ -3,8 +3,11 @@ package com.winemall.order.orders.core;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
-public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken token) {
+/// @param shownTotal the most that may be charged, in minor units; null accepts any total
+public record PayOrder(
+        OrderId orderId, CustomerId customerId, PaymentToken token, @Nullable Long shownTotal) {
 
     public sealed interface Outcome {
 
@@ -47,6 +50,9 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
 
         /// With the chosen pick-up or delivery, the amount would be too small to charge.
         record TooCheap(Order order) implements Refusal {}
+
+        /// The order costs more than the customer was shown.
+        record TotalRose(Order order) implements Refusal {}
 
         /// The order's status does not allow a payment.
         record NotPayable(Order order) implements Refusal {}

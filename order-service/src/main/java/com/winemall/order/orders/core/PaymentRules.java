@@ -86,6 +86,19 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 : Optional.of(attempt(token));
     }
 
+    /// Like [#start(PaymentToken)], but changes nothing if [#totalRose] refuses.
+    public Optional<Payment> start(PaymentToken token, @Nullable Long shownTotal) {
+        return totalRose(order, shownTotal).isPresent() ? Optional.empty() : start(token);
+    }
+
+    /// Refuses to charge more than the customer was shown. An added order can become dearer without
+    /// its customer acting (ADR 60).
+    public static Optional<Refusal> totalRose(Order order, @Nullable Long shownTotal) {
+        return shownTotal != null && order.total() > shownTotal
+                ? Optional.of(new Outcome.TotalRose(order))
+                : Optional.empty();
+    }
+
     /// Starts the payment of an order that costs nothing, without waiting for the customer.
     void startFree() {
         call(attempt(PaymentToken.NONE));

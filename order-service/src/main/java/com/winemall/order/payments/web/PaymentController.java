@@ -138,7 +138,12 @@ class PaymentController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
         requireProvider();
         rewinds.requireSelling();
-        var command = new PayOrder(new OrderId(id), caller.id(), new PaymentToken(body.token()));
+        var command =
+                new PayOrder(
+                        new OrderId(id),
+                        caller.id(),
+                        new PaymentToken(body.token()),
+                        body.shownTotal());
         return switch (paying.handle(command)) {
             case Outcome.Taken(var order) -> {
                 payers.paying(order, caller.mailbox());
@@ -214,6 +219,8 @@ class PaymentController {
                             OrderProblem.FULFILMENT_MISSING,
                             "Say where it is to be sent: PUT /api/orders/{id}/fulfilment",
                             order);
+            case Outcome.TotalRose _ ->
+                    refused(OrderProblem.TOTAL_ROSE, "The total is now " + order.total(), order);
             case Outcome.TooCheap _ -> NewFulfilment.tooCheap();
             case Outcome.NotPayable _ -> {
                 var why = order.reason() == null ? "" : ", because of " + order.reason();
@@ -239,7 +246,11 @@ class PaymentController {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters) {}
 
     /// @param token of the payment provider
-    record PaymentRequest(@NotNull Method method, @NotBlank @Size(max = 2000) String token)
+    /// @param shownTotal the total that the customer agreed to, in minor units
+    record PaymentRequest(
+            @NotNull Method method,
+            @NotBlank @Size(max = 2000) String token,
+            @Nullable Long shownTotal)
             implements StrictBody {}
 
     enum Method {

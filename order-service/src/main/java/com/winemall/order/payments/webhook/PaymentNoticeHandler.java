@@ -96,7 +96,8 @@ class PaymentNoticeHandler {
     private boolean pay(Order order, PaymentToken approved) {
         var outcome =
                 paying.handle(
-                        new PayOrder(order.id(), order.customerId(), approved), Duration.ZERO);
+                        new PayOrder(order.id(), order.customerId(), approved, null),
+                        Duration.ZERO);
         log.atInfo()
                 .addKeyValue("orderId", order.id())
                 .addKeyValue("outcome", outcome.getClass().getSimpleName())

@@ -49,6 +49,20 @@ import org.junit.jupiter.api.Test;
 class PaymentRulesTest {
 
     @Test
+    void no_more_is_charged_than_the_customer_was_shown() {
+        var it = anOrder().accepted();
+        long total = it.order.total();
+
+        it.then(locked -> locked.payment().start(StoredOrder.CARD, total - 1)).assertUnchanged();
+        assertThat(PaymentRules.totalRose(it.order, total - 1))
+                .containsInstanceOf(Outcome.TotalRose.class);
+        assertThat(PaymentRules.totalRose(it.order, total)).isEmpty();
+
+        var payment = it.change(locked -> locked.payment().start(StoredOrder.CARD, total + 1));
+        assertThat(payment.orElseThrow().amount()).isEqualTo(total);
+    }
+
+    @Test
     void money_is_captured_only_after_the_stock_is_committed() {
         var it = anOrder(Fulfilment.pickup(STORE.id())).authorized();
         assertThat(it.batch.events()).containsExactly(new PaymentAuthorized(ID, 4, NOON));

@@ -270,7 +270,14 @@ final class Visit {
                 tab.call(
                         "POST",
                         path + "/payment",
-                        "{\"method\":\"CARD\",\"token\":\"" + token + "\"}",
+                        "{\"method\":\"CARD\",\"token\":\""
+                                + token
+                                + "\",\"shownTotal\":"
+                                + JsonMapper.shared()
+                                        .readTree(session.text())
+                                        .get("amount")
+                                        .asLong()
+                                + "}",
                         Map.of("Idempotency-Key", order),
                         PAYMENT_ATTEMPTS);
         // The payment is refused if the provider's webhook has come first.
