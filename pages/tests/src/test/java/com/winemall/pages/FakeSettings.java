@@ -54,9 +54,14 @@ final class FakeSettings {
                         .put("changedBy", new UUID(0, 1).toString())
                         .put("changedByName", editor)
                         .put("at", Instant.now().toString());
-        change.set("before", settings.get(section)).set("after", JSON.valueToTree(value));
+        change.set(
+                        "before",
+                        settings.withObjectProperty(section).deepCopy().without("removedStores"))
+                .set("after", JSON.valueToTree(value));
         changes.addFirst(change);
-        settings.put("version", version).set(section, change.get("after"));
+        settings.put("version", version).set(section, change.get("after").deepCopy());
+        // The shop keeps the removed stores itself, so neither a form nor the history has them.
+        settings.withObjectProperty("pickup").putArray("removedStores");
     }
 
     RouterFunction<ServerResponse> routes() {
