@@ -49,15 +49,15 @@ class SafeguardsIT {
     @Test
     void a_lottery_follows_the_secret_whose_hash_was_announced(@TempDir Path directory)
             throws Exception {
-        // The first sale after a start can take longer than this lottery.
-        merchant.opened(plan());
+        // The first sale and the first entry after a start can take longer than this lottery.
+        enter(merchant.opened(plan()), shop.newCustomer()).expect(201);
+        var customers = Stream.generate(() -> shop.newCustomer().withKey("once")).limit(7).toList();
         var start = Instant.now().plusSeconds(5);
         var event =
                 merchant.created(
                         plan().startsAt(start).quantity(4).safeguard("lotteryWindow", "PT1M"));
         var announced = merchant.view(event);
         merchant.awaitStored(event, "OPEN");
-        var customers = Stream.generate(() -> shop.newCustomer().withKey("once")).limit(7).toList();
         var former = customers.getLast();
         for (var customer : customers) {
             await().until(() -> enter(event, customer).status() == 202);
