@@ -101,8 +101,7 @@ class BuyingIT {
         return eventually()
                 .until(
                         () ->
-                                mailbox.newest(100).stream()
-                                        .filter(mail -> mail.to().equals(email))
+                                mailbox.to(email).stream()
                                         .flatMap(mail -> link.matcher(mail.text()).results())
                                         .map(found -> found.group(1))
                                         .findFirst(),
