@@ -200,8 +200,10 @@ create table payment (
     constraint payment_amount_is_not_negative check (amount >= 0),
     constraint payment_to_authorize_has_a_token check (status <> 'AUTHORIZING' or token is not null),
     constraint payment_captured_has_its_time check (status <> 'CAPTURED' or captured_at is not null),
+    -- A direct payment is due only to close an earlier attempt at the provider.
     constraint payment_under_way_is_due
-        check ((status in ('AUTHORIZING', 'CAPTURING', 'RETURNING')) = (due_at is not null)),
+        check (way <> 'PROVIDER'
+               or (status in ('AUTHORIZING', 'CAPTURING', 'RETURNING')) = (due_at is not null)),
     constraint payment_refunds_what_it_has check (refunded between 0 and amount)
 );
 

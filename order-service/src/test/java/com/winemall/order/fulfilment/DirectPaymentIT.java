@@ -2,6 +2,7 @@ package com.winemall.order.fulfilment;
 
 import static com.winemall.order.Concurrently.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
@@ -22,6 +23,8 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.test.TestTopic;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.payments.RememberingProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -117,6 +120,36 @@ class DirectPaymentIT {
                         "{\"settlement\":\"in cash\"}")
                 .expect(200);
         assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(Shop.TOTAL);
+    }
+
+    @Test
+    void an_attempt_by_card_is_closed_at_the_provider_after_a_transfer(
+            @Autowired RememberingProvider provider) {
+        save(
+                "ways-to-pay",
+                """
+                {"offered":[{"way":"PROVIDER","groupIds":[]},{"way":"TRANSFER","groupIds":[]}],
+                 "atPickupWithin":"PT72H","transferWithin":"PT48H",
+                 "account":{"bank":"Vine Bank","number":"110-123","holder":"WineMall"}}
+                """);
+        var order = shop.accepted();
+        shop.customer.pay(order, "tok_declined").expect(402);
+        chosen(order, "TRANSFER", shop.customer);
+        var entry =
+                "{\"id\":\"%s\",\"kind\":\"RECEIVED\",\"means\":\"TRANSFER\",\"amount\":%d}"
+                        .formatted(UUID.randomUUID(), Shop.TOTAL);
+        var answer = inBackground(() -> staff.post(order, "money-entries", entry));
+        shop.saga.await(order, PaymentAuthorized.class);
+        shop.saga.commitStock(order);
+        answer.join().expect(200);
+        shop.customer.awaitStatus(order, "PREPARING");
+
+        jdbc.sql("update payment set due_at = now() where order_id = ? and due_at is not null")
+                .param(order.value())
+                .update();
+
+        await().until(() -> provider.booksOf(order).money() == Money.RETURNED);
+        assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
     }
 
     @Test

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param authorizeUntil the order's payment deadline
 /// @param capturedAt when the money was taken: at once by some providers, before the stock is
 ///   committed; kept after a refund
-/// @param dueAt when [PaymentSteps#next] is due
+/// @param dueAt when [PaymentSteps#next] is due. A direct payment is due, whatever its status, until
+///   the provider has closed an earlier attempt to pay online
 /// @param refunded the sum of the order's partial refunds in minor units, including those that were
 ///   not sent to the provider yet
 /// @param failures how many calls to the provider have failed since the status last changed
@@ -61,7 +62,7 @@ public record Payment(
                 token,
                 Objects.requireNonNull(order.paymentDueAt()),
                 null,
-                now.plus(LEASE),
+                way == WayToPay.PROVIDER || before != null ? now.plus(LEASE) : null,
                 0,
                 null,
                 now,
@@ -199,6 +200,16 @@ public record Payment(
 
     /// Records that the provider has not answered, and when it is asked again.
     Payment postponed(Instant due, String reason, Instant now) {
+        return withNextCall(due, failures + 1, reason, now);
+    }
+
+    /// Records that the provider has closed the attempt that came before this direct payment.
+    Payment earlierAttemptClosed(Instant now) {
+        return withNextCall(null, 0, null, now);
+    }
+
+    private Payment withNextCall(
+            @Nullable Instant due, int failedCalls, @Nullable String reason, Instant now) {
         return new Payment(
                 orderId,
                 amount,
@@ -208,7 +219,7 @@ public record Payment(
                 authorizeUntil,
                 capturedAt,
                 due,
-                failures + 1,
+                failedCalls,
                 reason,
                 now,
                 refunded,
@@ -232,7 +243,7 @@ public record Payment(
                 null,
                 authorizeUntil,
                 captured,
-                due,
+                isDirect() ? dueAt : due,
                 0,
                 reason,
                 now,

@@ -176,7 +176,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
                     failed(payment, "the customer has to act at the provider's page");
             case Captured _ -> captured(payment);
             case CaptureRefused(var reason) -> end(CancelReason.OVERDUE, reason);
-            case Released _ -> batch.payments.put(payment.released(now));
+            case Released _ ->
+                    batch.payments.put(
+                            payment.isDirect()
+                                    ? payment.earlierAttemptClosed(now)
+                                    : payment.released(now));
             case RefundDue(var amount) -> {
                 batch.payments.put(payment.leftToRefund(now));
                 // An order ends only once, so its id can serve as the id of its final refund.

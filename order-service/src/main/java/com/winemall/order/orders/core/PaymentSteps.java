@@ -64,6 +64,9 @@ public record PaymentSteps(
     /// Takes the next step of a payment that is due. An order that costs nothing goes through the
     /// same steps, but the provider is not called.
     public Answer next(Payment payment) {
+        if (payment.isDirect()) {
+            return closeEarlierAttempt(payment);
+        }
         return switch (payment.status()) {
             case AUTHORIZING -> payment.isFree() ? new Authorized(null) : recover(payment);
             case CAPTURING -> capture(payment);
@@ -72,6 +75,15 @@ public record PaymentSteps(
                     throw new IllegalStateException(
                             payment.orderId() + " has no next step in " + payment.status());
         };
+    }
+
+    /// An attempt that counted as failed may still reserve money. If the provider has even taken the
+    /// money, the order is paid twice, and reconciliation shows that to staff (ADR 87).
+    private Answer closeEarlierAttempt(Payment direct) {
+        return !direct.isFromTrialBefore(mode)
+                        && provider.release(direct.charge()) instanceof Unknown unknown
+                ? unknown
+                : new Released();
     }
 
     /// Finds out what became of an authorisation whose answer was lost.

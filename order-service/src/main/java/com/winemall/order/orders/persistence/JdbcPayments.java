@@ -113,16 +113,18 @@ select exists (select 1 from payment
                 .update();
     }
 
+    /// A direct payment that closes an earlier attempt counts as RETURNING.
     @Override
     public List<UnderWay> underWay() {
         return jdbc.sql(
                         """
-                        select status, count(*) as payments,
+                        select case way when 'PROVIDER' then status else 'RETURNING' end as status,
+                               count(*) as payments,
                                count(*) filter (where failures > 0) as unanswered,
                                min(updated_at) as oldest
                         from payment
                         where due_at is not null
-                        group by status
+                        group by 1
                         """)
                 .query(new SimplePropertyRowMapper<>(UnderWay.class))
                 .list();

@@ -231,6 +231,28 @@ class DirectPaymentRulesTest {
     }
 
     @Test
+    void a_failed_attempt_by_card_is_closed_at_the_provider_without_delaying_the_order() {
+        chosen(TRANSFER).paying().answered(new PaymentProvider.NotDone("timed out"));
+        receive(TOTAL);
+        stored.committed().answered(new PaymentProvider.Unknown("down"));
+
+        assertMoney(PREPARING, 0, 0);
+        assertThat(stored.payment.dueAt()).isNotNull();
+
+        stored.answered(new PaymentProvider.Released());
+
+        assertThat(stored.payment.status()).isEqualTo(PaymentStatus.CAPTURED);
+        assertThat(stored.payment.dueAt()).isNull();
+    }
+
+    @Test
+    void the_provider_is_not_called_for_an_order_that_never_tried_a_card() {
+        paid();
+
+        assertThat(stored.payment.dueAt()).isNull();
+    }
+
+    @Test
     void an_order_that_shrinks_to_its_money_is_paid() {
         chosen(TRANSFER);
         receive(60_000);
