@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param authorizeUntil the order's payment deadline
 /// @param capturedAt when the money was taken: at once by some providers, before the stock is
 ///   committed; kept after a refund
-/// @param dueAt when [PaymentSteps#next] is due. A direct payment is due, whatever its status, until
-///   the provider has closed an earlier attempt to pay online
+/// @param dueAt when [PaymentSteps#next] is due. A direct payment is due, whatever its status,
+///   until the provider has closed an earlier attempt to pay online
 /// @param refunded the sum of the order's partial refunds in minor units, including those that were
 ///   not sent to the provider yet
 /// @param failures how many calls to the provider have failed since the status last changed
@@ -200,21 +200,32 @@ public record Payment(
 
     /// Records that the provider has not answered, and when it is asked again.
     Payment postponed(Instant due, String reason, Instant now) {
-        return withNextCall(due, failures + 1, reason, now);
+        return withNextCall(attempt, due, failures + 1, reason, now);
     }
 
     /// Records that the provider has closed the attempt that came before this direct payment.
     Payment earlierAttemptClosed(Instant now) {
-        return withNextCall(null, 0, null, now);
+        return withNextCall(attempt, null, 0, null, now);
+    }
+
+    /// Records that the provider has refused to refund the attempt before this direct payment. The
+    /// next request gets another name, and waits longer each time.
+    Payment refundRefused(Duration delay, String reason, Instant now) {
+        var due = now.plus(delay.multipliedBy(attempt - 1L));
+        return withNextCall(attempt + 1, due, failures + 1, reason, now);
     }
 
     private Payment withNextCall(
-            @Nullable Instant due, int failedCalls, @Nullable String reason, Instant now) {
+            int nextAttempt,
+            @Nullable Instant due,
+            int failedCalls,
+            @Nullable String reason,
+            Instant now) {
         return new Payment(
                 orderId,
                 amount,
                 status,
-                attempt,
+                nextAttempt,
                 token,
                 authorizeUntil,
                 capturedAt,

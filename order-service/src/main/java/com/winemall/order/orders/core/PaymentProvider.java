@@ -182,7 +182,7 @@ public interface PaymentProvider {
     record RefundPending() implements RefundAnswer {}
 
     /// Nothing was refunded; another attempt may succeed. Providers count the attempts.
-    record RefundRefused(String reason) implements RefundAnswer {}
+    record RefundRefused(String reason) implements RefundAnswer, Answer {}
 
     /// Nothing was refunded, and another attempt would fail, too.
     record RefundFailed(String reason) implements RefundAnswer {}

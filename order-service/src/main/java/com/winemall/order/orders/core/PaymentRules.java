@@ -16,6 +16,7 @@ import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.RefundRefused;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
@@ -186,6 +187,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 // An order ends only once, so its id can serve as the id of its final refund.
                 new RefundRules(order, batch)
                         .request(order.id().value(), lastRefund(payment, amount));
+            }
+            case RefundRefused(var reason) -> {
+                var delay = batch.settings.payments().refundRetryDelay();
+                batch.payments.put(payment.refundRefused(delay, reason, now));
             }
             case Unknown(var reason) -> {
                 var delay = batch.settings.payments().retryDelay(payment.failures());

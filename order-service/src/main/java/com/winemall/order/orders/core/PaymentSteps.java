@@ -13,6 +13,7 @@ import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.NotKnown;
 import com.winemall.order.orders.core.PaymentProvider.Opened;
 import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
 import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import java.time.InstantSource;
@@ -77,13 +78,34 @@ public record PaymentSteps(
         };
     }
 
-    /// An attempt that counted as failed may still reserve money. If the provider has even taken the
-    /// money, the order is paid twice, and reconciliation shows that to staff (ADR 87).
+    /// An attempt that counted as failed may still have reserved or taken money (ADR 87).
     private Answer closeEarlierAttempt(Payment direct) {
-        return !direct.isFromTrialBefore(mode)
-                        && provider.release(direct.charge()) instanceof Unknown unknown
-                ? unknown
-                : new Released();
+        if (direct.isFromTrialBefore(mode)) {
+            return new Released();
+        }
+        return switch (provider.release(direct.charge())) {
+            case Released released -> released;
+            case AlreadyCaptured _ ->
+                    provider.find(direct.charge()) instanceof Intent intent
+                            ? refundSecondPayment(direct, intent)
+                            : new Unknown("captured, and cannot be looked up now");
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    /// The money was never revenue, so the order gets no refund of its own. Reconciliation shows
+    /// staff what stays at the provider because it is disputed or cannot be refunded.
+    private Answer refundSecondPayment(Payment direct, Intent intent) {
+        var name = "paid-twice-" + direct.attempt();
+        long left = intent.atProvider();
+        if (left == 0 || intent.refunds().containsKey(name) || !intent.disputes().isEmpty()) {
+            return new Released();
+        }
+        var answer =
+                provider.refund(
+                        direct.charge().withReference(intent.reference()),
+                        new RefundRequest(name, left, left));
+        return answer instanceof Answer tryAgain ? tryAgain : new Released();
     }
 
     /// Finds out what became of an authorisation whose answer was lost.

@@ -25,6 +25,7 @@ import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.MoneyEntry.Kind;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.payments.RememberingProvider;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
 import java.time.Duration;
@@ -243,6 +244,23 @@ class DirectPaymentRulesTest {
 
         assertThat(stored.payment.status()).isEqualTo(PaymentStatus.CAPTURED);
         assertThat(stored.payment.dueAt()).isNull();
+    }
+
+    @Test
+    void a_card_that_was_charged_unnoticed_is_refunded_once_after_a_transfer() {
+        var provider = new RememberingProvider();
+        var steps = new PaymentSteps(provider, null, new PaymentMode("KRW", false), () -> day(0));
+        chosen(TRANSFER).paying().answered(new PaymentProvider.NotDone("timed out"));
+        provider.chargeLate(ID, TOTAL);
+        receive(TOTAL);
+        stored.committed();
+
+        steps.next(stored.payment);
+        stored.answered(steps.next(stored.payment));
+
+        assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
+        assertThat(stored.payment.dueAt()).isNull();
+        assertMoney(PREPARING, 0, 0);
     }
 
     @Test
