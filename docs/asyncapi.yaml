@@ -4398,6 +4398,7 @@ components:
           - commandId
           - saleId
           - quantity
+          - at
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
@@ -4407,6 +4408,10 @@ components:
             type: integer
             format: int32
             description: includes the units that orders have drawn
+          at:
+            type: string
+            format: date-time
+            description: when the sale counted them; a command with an earlier time than the last one has no effect
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4420,6 +4425,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 18
+            at: "2026-01-02T03:04:05.006007Z"
     ReturnAllotment:
       name: ReturnAllotment
       description: "The sale event is over: return its unsold units to the stock."

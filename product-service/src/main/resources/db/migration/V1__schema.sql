@@ -390,6 +390,7 @@ create table stock_allotment (
     written_off integer     not null default 0,
     taken       integer     not null default 0, -- sold at the counter; quantity is without them
     promised    integer     not null default 0, -- to the customers on an allocation's list
+    promised_at timestamptz not null default 'epoch',
     created_at  timestamptz not null,
     updated_at  timestamptz not null,
     constraint stock_allotment_once_per_command primary key (sale_id, command_id),

@@ -24,6 +24,7 @@ import com.winemall.product.stock.Taking.FromSale;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,7 @@ class CounterSaleIT {
         commands.handle(
                 List.of(
                         Asked.allot(sale, wine, 3, null, 1),
-                        new PromiseAllotment(new CommandId("promise"), sale, 2),
+                        new PromiseAllotment(new CommandId("promise"), sale, 2, Instant.now()),
                         Asked.reserve(unpaid, sale, one),
                         Asked.reserve(paid, null, one),
                         Asked.commit(paid, one)));

@@ -614,7 +614,7 @@ final class Samples {
                 "heir",
                 new ReturnAllotment(ALLOTMENT, EVENT, new SaleId(id(15)), null));
         add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, EVENT, null, 2));
-        add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, EVENT, 18));
+        add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, EVENT, 18, AT));
         add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, EVENT, 12, 2, "Dropped"));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, EVENT, 12, 0, null));
         add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER, false));

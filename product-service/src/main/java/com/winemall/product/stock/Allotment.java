@@ -8,6 +8,7 @@ import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// The result of a sale's request for units. A sale has at most one allotment, but a refused
@@ -55,14 +56,22 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                 asked.commandId(), asked.saleId(), asked.quantity(), available);
     }
 
+    /// The units that customers were offered or have ordered, as an allocation last reported them.
+    public record Promise(int units, Instant at) {
+
+        public static final Promise NONE = new Promise(0, Instant.EPOCH);
+
+        boolean replaces(Promise last) {
+            return !equals(last) && !at.isBefore(last.at);
+        }
+    }
+
     /// @param quantity all units, including those that orders have taken
     /// @param price of one unit in minor units
     /// @param givenBack units that the sale has returned to the stock while it was open; they are
     ///   not in `quantity`
     /// @param writtenOff units that were written off while it was open; they are not in `quantity`
     /// @param taken units that were sold at the counter; they are not in `quantity`
-    /// @param promised units that customers were offered or have ordered, as an allocation last
-    ///   reported them
     public record Units(
             ProductId productId,
             int quantity,
@@ -70,7 +79,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
             int givenBack,
             int writtenOff,
             int taken,
-            int promised) {
+            Promise promised) {
 
         /// Returns all units that the sale has ever got. Commands and replies count these, because
         /// the number never falls: a late `AllotStock` thus cannot undo a reduction.
@@ -98,8 +107,8 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                     promised);
         }
 
-        Units promising(int units) {
-            return new Units(productId, quantity, price, givenBack, writtenOff, taken, units);
+        Units promising(Promise next) {
+            return new Units(productId, quantity, price, givenBack, writtenOff, taken, next);
         }
 
         Units without(int back, int lost) {

@@ -8,6 +8,7 @@ import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.product.stock.Allotment.Promise;
 import com.winemall.product.stock.Allotment.State;
 import com.winemall.product.stock.Allotment.Units;
 import java.util.Collection;
@@ -41,7 +42,8 @@ final class Allotments {
     /// A sale without a price of its own gets the list price.
     AllotmentReply allot(AllotStock command, Stock stock) {
         long price = command.price() == null ? stock.price() : command.price();
-        var units = new Units(command.productId(), command.quantity(), price, 0, 0, 0, 0);
+        var units =
+                new Units(command.productId(), command.quantity(), price, 0, 0, 0, Promise.NONE);
         return put(command, new State.Open(units, command.quantity()))
                 .answer(command, stock.title());
     }
@@ -82,9 +84,11 @@ final class Allotments {
     }
 
     /// Has no effect on a sale that has ended.
-    void promise(SaleId saleId, int promised) {
+    void promise(SaleId saleId, Promise promised) {
         var allotment = byEvent.get(saleId);
-        if (allotment != null && allotment.state() instanceof State.Open(var units, int rest)) {
+        if (allotment != null
+                && allotment.state() instanceof State.Open(var units, int rest)
+                && promised.replaces(units.promised())) {
             put(allotment.to(new State.Open(units.promising(promised), rest)));
         }
     }
@@ -92,7 +96,8 @@ final class Allotments {
     /// Returns the units of an open sale that no customer has ordered or was offered.
     int unpromised(SaleId saleId) {
         var open = Objects.requireNonNull(open(saleId));
-        return Math.clamp((long) open.units().quantity() - open.units().promised(), 0, open.rest());
+        return Math.clamp(
+                (long) open.units().quantity() - open.units().promised().units(), 0, open.rest());
     }
 
     /// Returns the open sales that have units of this product left, the newest first.

@@ -140,7 +140,8 @@ final class SaleStock {
     }
 
     AllotmentReply promise(PromiseAllotment command) {
-        allotments.promise(command.saleId(), command.quantity());
+        allotments.promise(
+                command.saleId(), new Allotment.Promise(command.quantity(), command.at()));
         return givenUp(command);
     }
 

@@ -65,7 +65,7 @@ class CounterSaleTest {
         handle(Asked.reserve(order(2), null, units(1)));
         handle(Asked.reserve(order(3), null, units(1)));
         allot(3);
-        change(it -> it.handle(new PromiseAllotment(new CommandId("promise"), SALE, 2)));
+        promise(2, 1);
 
         assertThat(sell(1).free()).isEqualTo(1);
         assertThat(sell(1).sales()).containsExactly(new FromSale(SALE, 1, false));
@@ -74,6 +74,23 @@ class CounterSaleTest {
         assertThat(sell(2).sales()).containsExactly(new FromSale(SALE, 2, true));
         assertThat(sell(1).paidOrders()).containsExactly(new FromOrder(order(1), 1));
         assertThat(sell(1).unknown()).isEqualTo(1);
+    }
+
+    @Test
+    void an_older_promise_that_is_read_again_has_no_effect() {
+        stockOf(3);
+        allot(3);
+        promise(3, 2);
+
+        promise(0, 1);
+
+        assertThat(sell(1).sales()).containsExactly(new FromSale(SALE, 1, true));
+    }
+
+    private void promise(int units, long second) {
+        var id = new CommandId("promise/" + second);
+        change(it ->
+                it.handle(new PromiseAllotment(id, SALE, units, Instant.ofEpochSecond(second))));
     }
 
     @Test

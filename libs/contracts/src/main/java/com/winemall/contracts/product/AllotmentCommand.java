@@ -4,6 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// A command about the stock reserved for a sale event (its allotment).
@@ -58,8 +59,10 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// counter takes other units first. The reply is `AllotmentReduced`, with its earlier total.
     ///
     /// @param quantity includes the units that orders have drawn
+    /// @param at when the sale counted them; a command with an earlier time than the last one has
+    ///   no effect
     @WireName("PromiseAllotment")
-    record PromiseAllotment(CommandId commandId, SaleId saleId, int quantity)
+    record PromiseAllotment(CommandId commandId, SaleId saleId, int quantity, Instant at)
             implements AllotmentCommand {}
 
     /// The sale event is over: return its unsold units to the stock.

@@ -63,7 +63,7 @@ public record AllotmentRules(LockedSale sale) {
         }
         int promised = sale.status.isOver() ? 0 : sale.plan.quantity() - sale.admission.free();
         var id = new CommandId(sale.id + "/promise/" + sale.now.toEpochMilli() + "/" + promised);
-        return Optional.of(new PromiseAllotment(id, sale.id, promised));
+        return Optional.of(new PromiseAllotment(id, sale.id, promised, sale.now));
     }
 
     /// Applies a reply of product-service.

@@ -1,5 +1,6 @@
 package com.winemall.product.stock.persistence;
 
+import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -8,6 +9,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.stock.Allotment;
+import com.winemall.product.stock.Allotment.Promise;
 import com.winemall.product.stock.Allotment.State;
 import com.winemall.product.stock.Allotment.Units;
 import java.sql.ResultSet;
@@ -26,7 +28,7 @@ import org.springframework.stereotype.Repository;
 class JdbcAllotments {
 
     private static final String COLUMNS =
-            "sale_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off, taken, promised";
+            "sale_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off, taken, promised, promised_at";
 
     private final JdbcClient jdbc;
 
@@ -65,14 +67,15 @@ class JdbcAllotments {
                         """
                         insert into stock_allotment (
                             sale_id, command_id, state, product_id, quantity, price, rest,
-                            available, given_back, written_off, taken, promised, created_at, updated_at)
+                            available, given_back, written_off, taken, promised, promised_at,
+                            created_at, updated_at)
                         select *, :now, :now
                         from unnest(
                             :sales::uuid[], :commands::text[], :states::text[],
                             :products::uuid[], :quantities::integer[], :prices::bigint[],
                             :rests::integer[], :availables::integer[],
                             :givenBacks::integer[], :writtenOffs::integer[],
-                            :takens::integer[], :promiseds::integer[])
+                            :takens::integer[], :promiseds::integer[], :promiseTimes::timestamptz[])
                         on conflict (sale_id, command_id) do update
                         set state = excluded.state,
                             quantity = excluded.quantity,
@@ -81,6 +84,7 @@ class JdbcAllotments {
                             written_off = excluded.written_off,
                             taken = excluded.taken,
                             promised = excluded.promised,
+                            promised_at = excluded.promised_at,
                             updated_at = excluded.updated_at
                         """)
                 .param("now", utc(now))
@@ -95,7 +99,8 @@ class JdbcAllotments {
                 .param("givenBacks", ints(rows, AllotmentRow::givenBack))
                 .param("writtenOffs", ints(rows, AllotmentRow::writtenOff))
                 .param("takens", ints(rows, AllotmentRow::taken))
-                .param("promiseds", ints(rows, AllotmentRow::promised))
+                .param("promiseds", ints(rows, row -> row.promised().units()))
+                .param("promiseTimes", texts(rows, row -> row.promised().at()))
                 .update();
     }
 
@@ -125,7 +130,7 @@ class JdbcAllotments {
                 row.getInt("given_back"),
                 row.getInt("written_off"),
                 row.getInt("taken"),
-                row.getInt("promised"));
+                new Promise(row.getInt("promised"), instant(row, "promised_at")));
     }
 
     /// One column for each value that any state has.
@@ -140,7 +145,7 @@ class JdbcAllotments {
             int givenBack,
             int writtenOff,
             int taken,
-            int promised) {
+            Promise promised) {
 
         static AllotmentRow of(Allotment allotment) {
             return switch (allotment.state()) {
@@ -149,11 +154,30 @@ class JdbcAllotments {
                         ofUnits(allotment, "RETURNED", units, rest);
                 case State.Refused(var requested, var available) ->
                         new AllotmentRow(
-                                allotment, "REFUSED", null, requested, null, null, available, 0, 0,
-                                0, 0);
+                                allotment,
+                                "REFUSED",
+                                null,
+                                requested,
+                                null,
+                                null,
+                                available,
+                                0,
+                                0,
+                                0,
+                                Promise.NONE);
                 case State.Forgone _ ->
                         new AllotmentRow(
-                                allotment, "FORGONE", null, null, null, null, null, 0, 0, 0, 0);
+                                allotment,
+                                "FORGONE",
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                0,
+                                0,
+                                0,
+                                Promise.NONE);
             };
         }
 
