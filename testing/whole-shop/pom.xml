@@ -12,6 +12,11 @@
   <name>whole-shop</name>
   <description>Tests all services together, as the local mall and as compose run them</description>
 
+  <properties>
+    <!-- For the mall's own processes: each is killed before a second compiler pays off. -->
+    <mall.compiler.level>1</mall.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.winemall</groupId>
@@ -104,8 +109,7 @@
             <!-- Mails claimed by a killed sender are free again after seconds instead of a minute. -->
             <WINEMALL_MAIL_LEASE>15s</WINEMALL_MAIL_LEASE>
             <WINEMALL_MAIL_SENDTIMEOUT>5s</WINEMALL_MAIL_SENDTIMEOUT>
-            <!-- For the mall's own processes: each is killed before a second compiler pays off. -->
-            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
+            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=${mall.compiler.level}</JDK_JAVA_OPTIONS>
           </environmentVariables>
         </configuration>
       </plugin>

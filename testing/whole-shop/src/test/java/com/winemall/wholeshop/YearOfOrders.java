@@ -97,7 +97,7 @@ record YearOfOrders(String order, String customer, String release) {
                 select id, id, (lines -> 0 ->> 'productId')::uuid, 'A wine', 1, 'REQUESTED',
                     placed_at
                 from customer_order
-                where number % 500 = 0;
+                where number % 500 = 0 and lines <> '[]';
                 insert into returned_money
                 select placed_at, id, 'REFUND', 1000 from customer_order where number % 20 = 0
                 """);
