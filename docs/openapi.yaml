@@ -9988,6 +9988,8 @@ components:
       properties:
         name:
           type: string
+        nameFr:
+          type: string
         nameKo:
           type: string
         packSize:
@@ -10224,6 +10226,10 @@ components:
           type:
           - string
           - "null"
+        allergensFr:
+          type:
+          - string
+          - "null"
         allergensKo:
           type:
           - string
@@ -10245,6 +10251,10 @@ components:
         country:
           type: string
         description:
+          type:
+          - string
+          - "null"
+        descriptionFr:
           type:
           - string
           - "null"
@@ -10277,6 +10287,10 @@ components:
           type:
           - string
           - "null"
+        ingredientsFr:
+          type:
+          - string
+          - "null"
         ingredientsKo:
           type:
           - string
@@ -10289,6 +10303,10 @@ components:
           - "null"
         name:
           type: string
+        nameFr:
+          type:
+          - string
+          - "null"
         nameKo:
           type:
           - string
@@ -10325,6 +10343,10 @@ components:
           format: int64
         producer:
           type: string
+        producerFr:
+          type:
+          - string
+          - "null"
         producerKo:
           type:
           - string
@@ -10353,11 +10375,17 @@ components:
           type:
           - string
           - "null"
+        tastingNoteFr:
+          type:
+          - string
+          - "null"
         tastingNoteKo:
           type:
           - string
           - "null"
         title:
+          type: string
+        titleFr:
           type: string
         titleKo:
           type: string
@@ -10519,6 +10547,8 @@ components:
       properties:
         en:
           type: string
+        fr:
+          type: string
         ko:
           type: string
         wines:
@@ -10634,6 +10664,11 @@ components:
       type: object
       properties:
         en:
+          type: string
+          maxLength: 300
+          minLength: 1
+          pattern: ^\s*\S
+        fr:
           type: string
           maxLength: 300
           minLength: 1
@@ -12551,6 +12586,11 @@ components:
           maxLength: 60000
           minLength: 1
           pattern: ^\s*\S
+        fr:
+          type: string
+          maxLength: 40000
+          minLength: 1
+          pattern: ^\s*\S
         ko:
           type: string
           maxLength: 40000
@@ -12645,6 +12685,8 @@ components:
           type: integer
           format: int64
         name:
+          type: string
+        nameFr:
           type: string
         nameKo:
           type: string
@@ -12777,6 +12819,8 @@ components:
       properties:
         en:
           $ref: "#/components/schemas/Names"
+        fr:
+          $ref: "#/components/schemas/Names"
         ko:
           $ref: "#/components/schemas/Names"
       required:
@@ -12784,9 +12828,11 @@ components:
       - ko
     LocalizedText:
       type: object
-      description: A text by language. It may have further languages under their codes.
+      description: A text by language.
       properties:
         en:
+          type: string
+        fr:
           type: string
         ko:
           type: string
@@ -13657,6 +13703,10 @@ components:
           type: string
           maxLength: 200
           minLength: 0
+        allergensFr:
+          type: string
+          maxLength: 200
+          minLength: 0
         allergensKo:
           type: string
           maxLength: 200
@@ -13679,6 +13729,10 @@ components:
           minLength: 1
           pattern: ^\s*\S
         description:
+          type: string
+          maxLength: 4000
+          minLength: 0
+        descriptionFr:
           type: string
           maxLength: 4000
           minLength: 0
@@ -13712,6 +13766,10 @@ components:
           type: string
           maxLength: 4000
           minLength: 0
+        ingredientsFr:
+          type: string
+          maxLength: 4000
+          minLength: 0
         ingredientsKo:
           type: string
           maxLength: 4000
@@ -13729,6 +13787,11 @@ components:
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
+        nameFr:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         nameKo:
           type: string
           maxLength: 200
@@ -13759,6 +13822,11 @@ components:
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
+        producerFr:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         producerKo:
           type: string
           maxLength: 200
@@ -13805,6 +13873,10 @@ components:
           maximum: 100
           minimum: 0
         tastingNote:
+          type: string
+          maxLength: 4000
+          minLength: 0
+        tastingNoteFr:
           type: string
           maxLength: 4000
           minLength: 0
@@ -13946,6 +14018,11 @@ components:
       type: object
       properties:
         en:
+          type: string
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^,]*)$"
+        fr:
           type: string
           maxLength: 60
           minLength: 1
@@ -14503,6 +14580,8 @@ components:
       type: object
       properties:
         en:
+          type: string
+        fr:
           type: string
         id:
           type: string
@@ -15450,6 +15529,10 @@ components:
           type:
           - string
           - "null"
+        allergensFr:
+          type:
+          - string
+          - "null"
         allergensKo:
           type:
           - string
@@ -15471,6 +15554,10 @@ components:
         country:
           type: string
         description:
+          type:
+          - string
+          - "null"
+        descriptionFr:
           type:
           - string
           - "null"
@@ -15503,6 +15590,10 @@ components:
           type:
           - string
           - "null"
+        ingredientsFr:
+          type:
+          - string
+          - "null"
         ingredientsKo:
           type:
           - string
@@ -15515,6 +15606,10 @@ components:
           - "null"
         name:
           type: string
+        nameFr:
+          type:
+          - string
+          - "null"
         nameKo:
           type:
           - string
@@ -15546,6 +15641,10 @@ components:
           format: int64
         producer:
           type: string
+        producerFr:
+          type:
+          - string
+          - "null"
         producerKo:
           type:
           - string
@@ -15574,11 +15673,17 @@ components:
           type:
           - string
           - "null"
+        tastingNoteFr:
+          type:
+          - string
+          - "null"
         tastingNoteKo:
           type:
           - string
           - "null"
         title:
+          type: string
+        titleFr:
           type: string
         titleKo:
           type: string
@@ -15661,6 +15766,10 @@ components:
           type:
           - string
           - "null"
+        allergensFr:
+          type:
+          - string
+          - "null"
         allergensKo:
           type:
           - string
@@ -15684,6 +15793,10 @@ components:
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         description:
+          type:
+          - string
+          - "null"
+        descriptionFr:
           type:
           - string
           - "null"
@@ -15718,6 +15831,10 @@ components:
           type:
           - string
           - "null"
+        ingredientsFr:
+          type:
+          - string
+          - "null"
         ingredientsKo:
           type:
           - string
@@ -15731,6 +15848,10 @@ components:
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
+        nameFr:
+          type:
+          - string
+          - "null"
         nameKo:
           type:
           - string
@@ -15766,6 +15887,10 @@ components:
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
+        producerFr:
+          type:
+          - string
+          - "null"
         producerKo:
           type:
           - string
@@ -15809,6 +15934,10 @@ components:
           - number
           - "null"
         tastingNote:
+          type:
+          - string
+          - "null"
+        tastingNoteFr:
           type:
           - string
           - "null"
@@ -16581,6 +16710,8 @@ components:
           format: int32
         name:
           type: string
+        nameFr:
+          type: string
         nameKo:
           type: string
         productId:
@@ -17182,6 +17313,11 @@ components:
           maxLength: 400
           minLength: 1
           pattern: ^\s*\S
+        fr:
+          type: string
+          maxLength: 400
+          minLength: 1
+          pattern: ^\s*\S
         ko:
           type: string
           maxLength: 400
@@ -17197,6 +17333,8 @@ components:
           type: integer
           format: int32
         name:
+          type: string
+        nameFr:
           type: string
         nameKo:
           type: string
@@ -17750,6 +17888,8 @@ components:
       properties:
         en:
           type: string
+        fr:
+          type: string
         ko:
           type: string
       required:
@@ -17930,9 +18070,11 @@ components:
       - tokenType
     Translations:
       type: object
-      description: A text by language. It may have further languages under their codes.
+      description: A text by language.
       properties:
         en:
+          type: string
+        fr:
           type: string
         ko:
           type: string
@@ -18309,6 +18451,8 @@ components:
         figures:
           $ref: "#/components/schemas/SalesFigures"
         name:
+          type: string
+        nameFr:
           type: string
         nameKo:
           type: string

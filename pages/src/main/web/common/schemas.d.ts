@@ -1101,6 +1101,7 @@ export interface components {
         };
         BoughtLine: {
             name?: string;
+            nameFr?: string;
             nameKo?: string;
             packSize?: number;
             productId: string;
@@ -1174,6 +1175,7 @@ export interface components {
             abv: number | null;
             advertised: boolean;
             allergens: string | null;
+            allergensFr?: string | null;
             allergensKo: string | null;
             available: number;
             barcode: string | null;
@@ -1181,6 +1183,7 @@ export interface components {
             carbohydrate: number | null;
             country: string;
             description: string | null;
+            descriptionFr?: string | null;
             descriptionKo: string | null;
             energyKcal: number | null;
             energyKj: number | null;
@@ -1189,10 +1192,12 @@ export interface components {
             grapes: string[];
             id: string;
             ingredients: string | null;
+            ingredientsFr?: string | null;
             ingredientsKo: string | null;
             localized: components["schemas"]["Localized"];
             lwin: string | null;
             name: string;
+            nameFr?: string | null;
             nameKo: string | null;
             nonVintage: boolean;
             openOrders?: string[];
@@ -1203,6 +1208,7 @@ export interface components {
             price: number;
             priceBefore: number | null;
             producer: string;
+            producerFr?: string | null;
             producerKo: string | null;
             region: string;
             scores: components["schemas"]["Score"][];
@@ -1210,8 +1216,10 @@ export interface components {
             status: "DRAFT" | "PUBLISHED" | "ARCHIVED";
             sugars: number | null;
             tastingNote: string | null;
+            tastingNoteFr?: string | null;
             tastingNoteKo: string | null;
             title: string;
+            titleFr?: string;
             titleKo: string;
             type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage: number | null;
@@ -1245,6 +1253,7 @@ export interface components {
         };
         Choice: {
             en: string;
+            fr?: string;
             ko: string;
             wines: number;
         };
@@ -1284,6 +1293,7 @@ export interface components {
         };
         ClosureMessage: {
             en: string;
+            fr?: string;
             ko: string;
         };
         ClosureView: {
@@ -1847,6 +1857,7 @@ export interface components {
         };
         LegalTextForm: {
             en: string;
+            fr?: string;
             ko: string;
         };
         LegalTextView: {
@@ -1876,6 +1887,7 @@ export interface components {
             amount: number;
             discount: number;
             name?: string;
+            nameFr?: string;
             nameKo?: string;
             packSize?: number;
             productId: string;
@@ -1912,10 +1924,12 @@ export interface components {
         };
         Localized: {
             en: components["schemas"]["Names"];
+            fr?: components["schemas"]["Names"];
             ko: components["schemas"]["Names"];
         };
         LocalizedText: {
             en: string;
+            fr?: string;
             ko: string;
         };
         LogView: {
@@ -2159,12 +2173,14 @@ export interface components {
             adManagerEmail?: string;
             advertised?: boolean;
             allergens?: string;
+            allergensFr?: string;
             allergensKo?: string;
             barcode?: string;
             bottleMl?: number;
             carbohydrate?: number;
             country: string;
             description?: string;
+            descriptionFr?: string;
             descriptionKo?: string;
             energyKcal?: number;
             energyKj?: number;
@@ -2172,16 +2188,19 @@ export interface components {
             forSale?: boolean;
             grapes?: string[];
             ingredients?: string;
+            ingredientsFr?: string;
             ingredientsKo?: string;
             initialStock: number;
             lwin?: string;
             name: string;
+            nameFr?: string;
             nameKo?: string;
             nonVintage?: boolean;
             packSize?: number;
             pairings?: string[];
             price: number;
             producer: string;
+            producerFr?: string;
             producerKo?: string;
             region?: string;
             reorderPoint?: number;
@@ -2192,6 +2211,7 @@ export interface components {
             stockManagerEmail?: string;
             sugars?: number;
             tastingNote?: string;
+            tastingNoteFr?: string;
             tastingNoteKo?: string;
             type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage?: number;
@@ -2227,6 +2247,7 @@ export interface components {
         };
         NewTerm: {
             en: string;
+            fr?: string;
             kind: "COUNTRY" | "REGION" | "GRAPE" | "FOOD" | "CRITIC";
             ko: string;
             others?: string[];
@@ -2381,6 +2402,7 @@ export interface components {
         };
         OwnTerm: {
             en: string;
+            fr?: string;
             id: string;
             kind: "COUNTRY" | "REGION" | "GRAPE" | "FOOD" | "CRITIC";
             ko: string;
@@ -2679,6 +2701,7 @@ export interface components {
             abv: number | null;
             advertised: boolean;
             allergens: string | null;
+            allergensFr?: string | null;
             allergensKo: string | null;
             available: number;
             barcode: string | null;
@@ -2686,6 +2709,7 @@ export interface components {
             carbohydrate: number | null;
             country: string;
             description: string | null;
+            descriptionFr?: string | null;
             descriptionKo: string | null;
             energyKcal: number | null;
             energyKj: number | null;
@@ -2694,10 +2718,12 @@ export interface components {
             grapes: string[];
             id: string;
             ingredients: string | null;
+            ingredientsFr?: string | null;
             ingredientsKo: string | null;
             localized: components["schemas"]["Localized"];
             lwin: string | null;
             name: string;
+            nameFr?: string | null;
             nameKo: string | null;
             nonVintage: boolean;
             packSize: number;
@@ -2707,6 +2733,7 @@ export interface components {
             price: number;
             priceBefore: number | null;
             producer: string;
+            producerFr?: string | null;
             producerKo: string | null;
             region: string;
             scores: components["schemas"]["Score"][];
@@ -2714,8 +2741,10 @@ export interface components {
             status: "DRAFT" | "PUBLISHED" | "ARCHIVED";
             sugars: number | null;
             tastingNote: string | null;
+            tastingNoteFr?: string | null;
             tastingNoteKo: string | null;
             title: string;
+            titleFr?: string;
             titleKo: string;
             type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage: number | null;
@@ -2726,12 +2755,14 @@ export interface components {
             adManagerEmail?: string | null;
             advertised?: boolean;
             allergens?: string | null;
+            allergensFr?: string | null;
             allergensKo?: string | null;
             barcode?: string | null;
             bottleMl?: number;
             carbohydrate?: number | null;
             country?: string;
             description?: string | null;
+            descriptionFr?: string | null;
             descriptionKo?: string | null;
             energyKcal?: number | null;
             energyKj?: number | null;
@@ -2739,9 +2770,11 @@ export interface components {
             forSale?: boolean;
             grapes?: string[];
             ingredients?: string | null;
+            ingredientsFr?: string | null;
             ingredientsKo?: string | null;
             lwin?: string | null;
             name?: string;
+            nameFr?: string | null;
             nameKo?: string | null;
             nonVintage?: boolean;
             packSize?: number;
@@ -2749,6 +2782,7 @@ export interface components {
             price?: number;
             priceBefore?: number | null;
             producer?: string;
+            producerFr?: string | null;
             producerKo?: string | null;
             region?: string | null;
             reorderPoint?: number | null;
@@ -2759,6 +2793,7 @@ export interface components {
             stockManagerEmail?: string | null;
             sugars?: number | null;
             tastingNote?: string | null;
+            tastingNoteFr?: string | null;
             tastingNoteKo?: string | null;
             type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage?: number | null;
@@ -2984,6 +3019,7 @@ export interface components {
         SagaLine: {
             left?: number;
             name?: string;
+            nameFr?: string;
             nameKo?: string;
             productId: string;
             quantity: number;
@@ -3165,11 +3201,13 @@ export interface components {
         };
         ShortText: {
             en: string;
+            fr?: string;
             ko: string;
         };
         Shortage: {
             available: number;
             name?: string;
+            nameFr?: string;
             nameKo?: string;
             productId: string;
             requested: number;
@@ -3330,6 +3368,7 @@ export interface components {
         };
         Term: {
             en: string;
+            fr?: string;
             ko: string;
         };
         Terms: {
@@ -3382,6 +3421,7 @@ export interface components {
         };
         Translations: {
             en: string;
+            fr?: string;
             ko: string;
         };
         TrialOrder: {
@@ -3484,6 +3524,7 @@ export interface components {
         WineSales: {
             figures: components["schemas"]["SalesFigures"];
             name: string;
+            nameFr?: string;
             nameKo: string;
             productId: string;
             sku?: string;

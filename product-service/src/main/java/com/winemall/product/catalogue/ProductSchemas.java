@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 /// a field of a wine is required, nullable and constrained differently in a new product, a change
 /// and an answer.
 ///
-/// The document names only the Korean translations, so that it does not depend on the languages of
-/// an installation.
+/// The translations into further languages are optional in answers, because an installation may
+/// have other languages.
 @Component
 public class ProductSchemas implements OpenApiCustomizer {
 
@@ -28,23 +28,13 @@ public class ProductSchemas implements OpenApiCustomizer {
 
     private static final String NOT_BLANK = "^(?:" + Wine.NOT_BLANK + ")$";
 
-    private static final List<ProductField> DESCRIBED =
-            ProductField.ALL.stream()
-                    .filter(it ->
-                            !it.isTranslation()
-                                    || it.name()
-                                            .equals(
-                                                    Language.KOREAN.field(
-                                                            it.declaration().getName())))
-                    .toList();
-
     @Override
     public void customise(OpenAPI document) {
         var declared = schema(document, "NewProduct");
         Schema<?> added = new JsonSchema().typesItem("object");
         Schema<?> change = new JsonSchema().typesItem("object");
         var answers = List.of(schema(document, "Product"), schema(document, "ChangedProduct"));
-        for (var field : DESCRIBED) {
+        for (var field : ProductField.ALL) {
             Schema<?> value =
                     requireNonNull(declared.getProperties().get(field.declaration().getName()));
             add(
@@ -57,7 +47,11 @@ public class ProductSchemas implements OpenApiCustomizer {
             }
             if (field.isInAnswers()) {
                 answers.forEach(it ->
-                        add(it, field.name(), unconstrained(value, field.isNullable()), true));
+                        add(
+                                it,
+                                field.name(),
+                                unconstrained(value, field.isNullable()),
+                                !isInFurtherLanguage(field)));
             }
         }
         add(
@@ -65,9 +59,17 @@ public class ProductSchemas implements OpenApiCustomizer {
                 ProductChange.PRICE_BEFORE,
                 new JsonSchema().typesItem("integer").typesItem("null").format("int64"),
                 false);
-        answers.forEach(it -> add(it, "titleKo", new JsonSchema().typesItem("string"), true));
+        for (var language : Translations.LANGUAGES) {
+            var title = new JsonSchema().typesItem("string");
+            answers.forEach(it -> add(it, language.field("title"), title, !language.isFurther()));
+        }
         document.schema("NewProduct", added).schema(CHANGE, change);
         schema(document, "ProductsChange").addProperty("change", new JsonSchema().$ref(CHANGE));
+    }
+
+    private static boolean isInFurtherLanguage(ProductField field) {
+        return field.isTranslation()
+                && !field.name().equals(Language.KOREAN.field(field.declaration().getName()));
     }
 
     private static Schema<?> schema(OpenAPI document, String name) {

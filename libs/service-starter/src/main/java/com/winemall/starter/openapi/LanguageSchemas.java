@@ -1,5 +1,7 @@
 package com.winemall.starter.openapi;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.Languages;
@@ -11,8 +13,11 @@ import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /// Describes [Language] and [LocalizedText] as the HTTP API shows them.
 final class LanguageSchemas implements ModelConverter {
@@ -37,7 +42,37 @@ final class LanguageSchemas implements ModelConverter {
             context.defineModel("Translations", text());
             referToTranslations(context.getDefinedModels().get(raw.getSimpleName()));
         }
+        var model = resolved == null ? null : RecordSchemas.definitionOf(resolved, context);
+        if (model != null && model.getProperties() != null && hasUndeclaredFields(raw)) {
+            withFurtherLanguages(model);
+        }
         return resolved;
+    }
+
+    private static boolean hasUndeclaredFields(Class<?> type) {
+        return Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+                .anyMatch(it ->
+                        it.isAnnotationPresent(JsonAnyGetter.class)
+                                || it.isAnnotationPresent(JsonAnySetter.class));
+    }
+
+    /// Adds an optional field for each further language beside each Korean one. They are listed,
+    /// because `additionalProperties` would change the class that generators write.
+    private static Schema<?> withFurtherLanguages(Schema<?> model) {
+        var code = Language.KOREAN.code();
+        var suffix = Language.KOREAN.field("");
+        for (var name : List.copyOf(model.getProperties().keySet())) {
+            Schema<?> field = model.getProperties().get(name);
+            for (var language : Languages.further()) {
+                if (name.equals(code)) {
+                    model.addProperty(language.code(), field);
+                } else if (name.endsWith(suffix)) {
+                    var stem = name.substring(0, name.length() - suffix.length());
+                    model.addProperty(language.field(stem), field);
+                }
+            }
+        }
+        return model;
     }
 
     private static void referToTranslations(@Nullable Schema<?> holder) {
@@ -61,15 +96,14 @@ final class LanguageSchemas implements ModelConverter {
         return schema;
     }
 
-    /// The further languages are described in words, because `additionalProperties` would change
-    /// the class that generators write.
     private static Schema<?> text() {
-        return new JsonSchema()
-                .typesItem("object")
-                .description("A text by language. It may have further languages under their codes.")
-                .addProperty("en", new JsonSchema().typesItem("string"))
-                .addProperty("ko", new JsonSchema().typesItem("string"))
-                .addRequiredItem("en")
-                .addRequiredItem("ko");
+        return withFurtherLanguages(
+                new JsonSchema()
+                        .typesItem("object")
+                        .description("A text by language.")
+                        .addProperty("en", new JsonSchema().typesItem("string"))
+                        .addProperty("ko", new JsonSchema().typesItem("string"))
+                        .addRequiredItem("en")
+                        .addRequiredItem("ko"));
     }
 }

@@ -31,21 +31,22 @@ final class RecordSchemas implements ModelConverter {
         if (resolved == null || !record.isRecord()) {
             return resolved;
         }
-        Schema<?> schema =
-                resolved.get$ref() == null
-                        ? resolved
-                        : context.getDefinedModels()
-                                .get(
-                                        resolved.get$ref()
-                                                .substring(
-                                                        Components.COMPONENTS_SCHEMAS_REF
-                                                                .length()));
+        var schema = definitionOf(resolved, context);
         if (schema != null && schema.getProperties() != null) {
             for (var component : record.getRecordComponents()) {
                 describe(component, schema);
             }
         }
         return resolved;
+    }
+
+    /// Returns the schema itself, or the one that it refers to.
+    static @Nullable Schema<?> definitionOf(Schema<?> schema, ModelConverterContext context) {
+        var ref = schema.get$ref();
+        return ref == null
+                ? schema
+                : context.getDefinedModels()
+                        .get(ref.substring(Components.COMPONENTS_SCHEMAS_REF.length()));
     }
 
     private static void describe(RecordComponent component, Schema<?> schema) {
