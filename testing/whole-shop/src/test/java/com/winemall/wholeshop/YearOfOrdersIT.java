@@ -132,7 +132,22 @@ class YearOfOrdersIT {
                         "/api/announcements",
                         MALL.admin(),
                         Map.of("subject", words, "message", words, "eventId", allocation));
+        var webhook =
+                post(
+                        "/api/webhooks",
+                        MALL.admin(),
+                        Map.of(
+                                "name",
+                                "Year",
+                                "url",
+                                "http://127.0.0.1:1/",
+                                "topics",
+                                List.of("ORDERS"),
+                                "active",
+                                false));
         return Map.of(
+                "/console/webhooks/",
+                webhook,
                 "/console/announcements/",
                 announcement,
                 "/console/orders/",
