@@ -264,6 +264,19 @@ class DirectPaymentRulesTest {
     }
 
     @Test
+    void a_refused_refund_of_such_a_card_is_asked_for_again_later_as_a_new_attempt() {
+        chosen(TRANSFER).paying().answered(new PaymentProvider.NotDone("timed out"));
+        receive(TOTAL);
+
+        stored.committed().answered(new PaymentProvider.RefundRefused("balance too low"));
+
+        var delay = stored.batch.settings.payments().refundRetryDelay();
+        assertThat(stored.payment)
+                .extracting(Payment::attempt, Payment::failures, Payment::dueAt)
+                .containsExactly(3, 1, stored.batch.now.plus(delay));
+    }
+
+    @Test
     void the_provider_is_not_called_for_an_order_that_never_tried_a_card() {
         paid();
 
