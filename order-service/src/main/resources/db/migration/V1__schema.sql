@@ -21,6 +21,7 @@ create table customer_order (
     placed_by_name       text,
     when_out_of_stock    text        not null,
     wait_until           timestamptz not null,
+    minimum_bottles      integer     not null default 0, -- that its sale demands
     reservation_seconds  bigint,     -- the time to pay if the customer may be away; null for the shop's
     traceparent          text,       -- of the sampled trace in which it was placed
 
@@ -423,6 +424,12 @@ create table sale (
     leftover               text        not null default 'SALE',
     transfer_to            uuid        references sale (id), -- the release that gets the rest
 
+    -- The wines of one offer have a row each, and the first row gives the offer its id.
+    offer_id               uuid        not null references sale (id),
+    item_position          integer     not null default 0,
+    minimum_bottles        integer     not null default 0,
+    ballot_terms           jsonb,      -- see BallotTerms
+
     -- How a release admits its customers.
     per_customer           integer     not null,
     waiting_line           boolean     not null,
@@ -487,6 +494,7 @@ create table sale (
         check ((cancelled_at is null) = (cancellation_message is null))
 );
 
+create index sale_offer on sale (offer_id);
 create index sale_due on sale (least(due_at, cancellation_due_at))
     where least(due_at, cancellation_due_at) is not null;
 

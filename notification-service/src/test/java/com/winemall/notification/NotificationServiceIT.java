@@ -1413,6 +1413,7 @@ class NotificationServiceIT {
                 false,
                 DUE,
                 null,
+                null,
                 null);
     }
 

@@ -128,7 +128,8 @@ public final class OtherServices implements AutoCloseable {
                 clock.instant().plus(Duration.ofDays(7)),
                 clock.instant(),
                 null,
-                "Asia/Seoul");
+                "Asia/Seoul",
+                null);
     }
 
     /// Sends the events and replies that bring the saga to this state.

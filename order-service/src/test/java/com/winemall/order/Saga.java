@@ -58,6 +58,7 @@ public final class Saga implements AutoCloseable {
                 false,
                 due,
                 null,
+                null,
                 null);
     }
 

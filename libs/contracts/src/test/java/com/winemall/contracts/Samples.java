@@ -199,7 +199,8 @@ final class Samples {
                         LATER,
                         AT,
                         new DeliveryRate("Mainland", List.of(new DeliveryPrice(6, 3_000)), 50_000L),
-                        "Asia/Seoul"));
+                        "Asia/Seoul",
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -216,7 +217,8 @@ final class Samples {
                         LATER,
                         AT,
                         null,
-                        "Asia/Seoul"));
+                        "Asia/Seoul",
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "agreed-price",
@@ -233,7 +235,8 @@ final class Samples {
                         LATER,
                         AT,
                         DeliveryRate.flat(3_000, null),
-                        "Asia/Seoul"));
+                        "Asia/Seoul",
+                        null));
         add(Topics.ORDER_EVENTS, new OrderEvent.PaymentPageOpened(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentExtended(ORDER, 3, AT, LATER));
         add(Topics.ORDER_EVENTS, new PaymentAuthorized(ORDER, 4, AT));
@@ -493,6 +496,7 @@ final class Samples {
                         false,
                         LATER,
                         null,
+                        null,
                         null));
         add(
                 Topics.ORDER_OUTCOMES,
@@ -508,6 +512,7 @@ final class Samples {
                         989_000,
                         true,
                         LATER,
+                        null,
                         null,
                         null));
         add(
@@ -830,7 +835,8 @@ final class Samples {
                         false,
                         LATER,
                         300_000L,
-                        EVENT));
+                        EVENT,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "repriced",

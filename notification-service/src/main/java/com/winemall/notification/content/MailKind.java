@@ -20,6 +20,7 @@ public enum MailKind {
     ALLOCATION_OFFERED(OfferMail.AllocationOffered.class),
     ALLOCATION_REMINDER(OfferMail.AllocationReminder.class),
     ALLOCATION_WITHDRAWN(OfferMail.AllocationWithdrawn.class),
+    BALLOT_LOST(OfferMail.BallotLost.class),
     WISH_NOT_GRANTED(OfferMail.WishNotGranted.class),
     PAYMENT_REMINDER(OrderMail.PaymentReminder.class),
     PAYMENT_INSTRUCTIONS(OrderMail.PaymentInstructions.class),

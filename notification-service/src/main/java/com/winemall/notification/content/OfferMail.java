@@ -102,5 +102,11 @@ public sealed interface OfferMail extends MailContent {
 
     record AllocationWithdrawn(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 
+    /// @param path of the ballot's page
+    /// @param until when the last unpaid bottles go to the next lots
+    record BallotLost(
+            String name, String path, Instant until, boolean excluded, @Nullable LocalizedText wine)
+            implements AboutOffer {}
+
     record WishNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 }

@@ -71,6 +71,13 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                     it.packSize());
                     case QueueEvent.AllocationWithdrawn it ->
                             new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
+                    case QueueEvent.BallotLost it ->
+                            new OfferMail.BallotLost(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.until(),
+                                    it.excluded(),
+                                    it.wine());
                     case QueueEvent.WishNotGranted it ->
                             new OfferMail.WishNotGranted(it.eventName(), it.wine());
                 },

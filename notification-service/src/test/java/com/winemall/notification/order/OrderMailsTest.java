@@ -103,6 +103,7 @@ class OrderMailsTest {
                         false,
                         NOW,
                         null,
+                        null,
                         null);
 
         assertThat(OrderMails.contentOf(completed, null))
@@ -176,6 +177,7 @@ class OrderMailsTest {
                         180_000,
                         true,
                         NOW,
+                        null,
                         null,
                         null);
 

@@ -993,7 +993,8 @@ class RestockServiceIT {
                 fromQueue,
                 dueAt,
                 null,
-                sale);
+                sale,
+                null);
     }
 
     private RestTestClient.BodyContentSpec get(String uri) {

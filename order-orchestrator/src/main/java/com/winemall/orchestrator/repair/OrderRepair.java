@@ -260,7 +260,8 @@ class OrderRepair implements Repair {
                             now,
                             now,
                             null,
-                            "UTC");
+                            "UTC",
+                            null);
         }
     }
 
@@ -301,6 +302,7 @@ class OrderRepair implements Repair {
                 order.waitUntil(),
                 order.placedAt(),
                 order.delivery(),
-                order.zone());
+                order.zone(),
+                null);
     }
 }

@@ -133,7 +133,8 @@ public final class PlaceOrderSaga {
                 saga.isServedFromQueue(),
                 Objects.requireNonNull(saga.paymentDueAt()),
                 saga.couponMinimum(),
-                saga.order().saleId());
+                saga.order().saleId(),
+                saga.order().won());
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

@@ -142,6 +142,7 @@ class DeciderTest {
                                 false,
                                 NOON.plus(PAYMENT_WINDOW),
                                 null,
+                                null,
                                 null));
     }
 

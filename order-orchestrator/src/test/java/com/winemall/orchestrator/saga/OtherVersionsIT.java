@@ -82,7 +82,8 @@ class OtherVersionsIT {
                         clock.instant().plus(Duration.ofDays(7)),
                         clock.instant(),
                         null,
-                        "Asia/Seoul");
+                        "Asia/Seoul",
+                        null);
         orders.put(type, order);
         switch (type) {
             case "OrderPlaced" -> {}

@@ -107,6 +107,7 @@ class PlaceOrderIT {
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
                                 null,
+                                null,
                                 null));
         assertThat(mall.commandIds(order))
                 .containsExactly(command(order, "check-stock", "forward").value());
@@ -142,6 +143,7 @@ class PlaceOrderIT {
                                 55_000,
                                 false,
                                 clock.instant().plus(PAYMENT_WINDOW),
+                                null,
                                 null,
                                 null));
     }

@@ -71,7 +71,8 @@ final class SagaFixtures {
                 order.waitUntil(),
                 order.placedAt(),
                 null,
-                "Asia/Seoul");
+                "Asia/Seoul",
+                null);
     }
 
     /// In Seoul, once it is served from the queue.
@@ -89,7 +90,8 @@ final class SagaFixtures {
                 order.waitUntil(),
                 order.placedAt(),
                 null,
-                "Asia/Seoul");
+                "Asia/Seoul",
+                null);
     }
 
     /// With a delivery cost of 3,000 won.
@@ -111,7 +113,8 @@ final class SagaFixtures {
                 order.waitUntil(),
                 order.placedAt(),
                 rate,
-                "Asia/Seoul");
+                "Asia/Seoul",
+                null);
     }
 
     private static OrderPlaced order(
@@ -129,7 +132,8 @@ final class SagaFixtures {
                 NOON.plus(Duration.ofDays(7)),
                 NOON,
                 null,
-                "Asia/Seoul");
+                "Asia/Seoul",
+                null);
     }
 
     static CommandId command(OrderPlaced order, String step, String direction) {

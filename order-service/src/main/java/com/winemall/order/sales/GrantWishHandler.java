@@ -97,9 +97,10 @@ public class GrantWishHandler {
                         OrderOrigin.WISH,
                         WhenOutOfStock.CANCEL,
                         null,
-                        release.plan().paymentWindow());
+                        release.plan().paymentWindow(),
+                        0);
         var line = LineItem.agreed(release.plan().productId(), quantity, price);
-        return Order.ofSale(id, wish.customerId(), line, terms, times, clock.instant());
+        return Order.ofSale(id, wish.customerId(), List.of(line), terms, times, clock.instant());
     }
 
     public sealed interface Outcome {

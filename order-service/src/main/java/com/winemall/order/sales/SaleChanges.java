@@ -15,9 +15,11 @@ import com.winemall.order.orders.ShopCalendar;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LockedShares;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
@@ -229,7 +231,8 @@ public class SaleChanges implements DueRows {
     }
 
     private <R> R decide(Sale before, Function<LockedSale, R> rule) {
-        var locked = new LockedSale(before, sales.recordsOf(before.id()), context());
+        var locked =
+                new LockedOffer(new Offer(List.of(before)), sales::recordsOf, context()).first();
         var result = rule.apply(locked);
         var after = locked.current();
         if (!after.equals(before)) {

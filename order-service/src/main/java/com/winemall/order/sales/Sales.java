@@ -3,6 +3,7 @@ package com.winemall.order.sales;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
@@ -39,6 +40,9 @@ public interface Sales {
 
     /// Also finds a sale that was deleted.
     Optional<Sale> find(SaleId id);
+
+    /// Also finds an offer that was deleted.
+    Optional<Offer> findOffer(SaleId id);
 
     SaleRecords recordsOf(SaleId id);
 

@@ -112,7 +112,9 @@ final class CalendarActions {
                                 null,
                                 Safeguards.NONE,
                                 null,
-                                List.of()));
+                                List.of(),
+                                0,
+                                null));
         if (isRelease) {
             turn.tell("The merchant opens a release of %d × Meursault for a week.", quantity);
         } else {

@@ -96,7 +96,9 @@ final class SaleWorld {
                         null,
                         Safeguards.NONE,
                         null,
-                        List.of());
+                        List.of(),
+                        0,
+                        null);
         var leftover =
                 kind == SaleKind.RELEASE || random.nextBoolean()
                         ? Leftover.FOR_SALE
@@ -269,7 +271,9 @@ final class SaleWorld {
                                 null,
                                 Safeguards.NONE,
                                 null,
-                                List.of()));
+                                List.of(),
+                                0,
+                                null));
     }
 
     /// Bottles break, or the merchant wants them for the shelf.

@@ -12,6 +12,7 @@ import com.winemall.order.sales.core.Sale;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -61,7 +62,7 @@ final class SimulatedPool implements ReleasePools {
                     Order.ofSale(
                             new OrderId(new UUID(7, ++ids)),
                             customer,
-                            line,
+                            List.of(line),
                             release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL),
                             orders.times(),
                             orders.now()));

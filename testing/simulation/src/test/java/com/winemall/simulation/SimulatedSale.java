@@ -12,10 +12,12 @@ import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LockedShares;
 import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
@@ -99,7 +101,7 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
 
     /// As `SaleChanges.change`.
     Following change(Consumer<LockedSale> rule) {
-        var locked = new LockedSale(sale, this, context());
+        var locked = new LockedOffer(new Offer(List.of(sale)), _ -> this, context()).first();
         rule.accept(locked);
         if (locked.current().status() != sale.status()) {
             network.tell("sale", sale.status(), "→", locked.current().status());

@@ -263,8 +263,9 @@ final class World {
         var customer = hasCoupon ? SimulatedCoupons.OWNER : new CustomerId(id.value());
         if (random.nextInt(4) == 0) {
             var terms =
-                    new Placement.Terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null);
-            return Order.ofSale(id, customer, line, terms, ORDER_TIMES, orders.now());
+                    new Placement.Terms(
+                            OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null, 0);
+            return Order.ofSale(id, customer, List.of(line), terms, ORDER_TIMES, orders.now());
         }
         return Order.placed(
                 id,

@@ -43,6 +43,7 @@ public sealed interface OrderEvent extends Message {
     /// @param delivery the rate, fixed when the order is placed; absent if it is not sent, or free
     /// @param zone of the shop, such as Asia/Seoul: a window of an hour or more does not end in its
     ///   night
+    /// @param won true if the order was won in a ballot, and otherwise absent
     @WireName("OrderPlaced")
     record OrderPlaced(
             OrderId orderId,
@@ -57,7 +58,8 @@ public sealed interface OrderEvent extends Message {
             Instant waitUntil,
             Instant placedAt,
             @Nullable DeliveryRate delivery,
-            String zone)
+            String zone,
+            @Nullable Boolean won)
             implements OrderEvent {
         public OrderPlaced {
             lines = List.copyOf(lines);

@@ -122,6 +122,23 @@ public sealed interface QueueEvent extends Message {
             @Nullable LocalizedText wine)
             implements QueueEvent {}
 
+    /// The customer's lot has won nothing in the draw of a ballot.
+    ///
+    /// @param ticket 0: each customer is told once
+    /// @param until bottles that winners do not pay for go to the next lots until then
+    /// @param excluded whether staff have excluded the entry, so that it can win nothing later
+    @WireName("BallotLost")
+    record BallotLost(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant until,
+            boolean excluded,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements QueueEvent {}
+
     /// An allocation has ended without a unit for the customer's wish.
     @WireName("WishNotGranted")
     record WishNotGranted(

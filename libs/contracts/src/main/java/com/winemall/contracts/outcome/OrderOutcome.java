@@ -42,6 +42,7 @@ public sealed interface OrderOutcome extends Message {
     /// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units; absent
     ///   if there is none
     /// @param saleId the release or allocation that the order comes from; absent for the shelf
+    /// @param won true if the order was won in a ballot, and otherwise absent
     @WireName("OrderCompleted")
     record OrderCompleted(
             OrderId orderId,
@@ -55,7 +56,8 @@ public sealed interface OrderOutcome extends Message {
             boolean servedFromQueue,
             Instant paymentDueAt,
             @Nullable Long couponMinimum,
-            @Nullable SaleId saleId)
+            @Nullable SaleId saleId,
+            @Nullable Boolean won)
             implements OrderOutcome {
         public OrderCompleted {
             lines = List.copyOf(lines);

@@ -51,7 +51,8 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                 0,
                 0,
                 line.packSize(),
-                0);
+                0,
+                null);
     }
 
     /// Returns this bill with another line for the same wine.

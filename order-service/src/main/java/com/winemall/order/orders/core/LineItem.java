@@ -4,6 +4,7 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Units;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param writtenOff units that were removed from the order and do not go back into the stock
 /// @param packSize the bottles in one unit; absent for single bottles, and until stock is reserved
 /// @param goodwill the part of the discount that staff have refunded as an amount, in minor units
+/// @param itemId the item of an offer from whose allotment it draws; absent for the order's
+///   `saleId`
 public record LineItem(
         ProductId productId,
         @Nullable LocalizedText title,
@@ -28,16 +31,22 @@ public record LineItem(
         long discount,
         int writtenOff,
         @Nullable Integer packSize,
-        long goodwill) {
+        long goodwill,
+        @Nullable SaleId itemId) {
 
     /// A line without name and price.
     public static LineItem ordered(ProductId productId, int quantity, @Nullable Long shownPrice) {
-        return new LineItem(productId, null, 0, quantity, shownPrice, 0, 0, null, 0);
+        return new LineItem(productId, null, 0, quantity, shownPrice, 0, 0, null, 0, null);
+    }
+
+    /// A line that draws from an item of an offer.
+    public static LineItem ofItem(SaleId itemId, ProductId productId, int quantity) {
+        return new LineItem(productId, null, 0, quantity, null, 0, 0, null, 0, itemId);
     }
 
     /// A line whose price does not depend on the list price.
     public static LineItem agreed(ProductId productId, int quantity, long unitPrice) {
-        return new LineItem(productId, null, unitPrice, quantity, unitPrice, 0, 0, null, 0);
+        return new LineItem(productId, null, unitPrice, quantity, unitPrice, 0, 0, null, 0, null);
     }
 
     public Units units() {
@@ -101,6 +110,15 @@ public record LineItem(
 
     private LineItem with(int units, long share, int lost, long granted) {
         return new LineItem(
-                productId, title, unitPrice, units, shownPrice, share, lost, packSize, granted);
+                productId,
+                title,
+                unitPrice,
+                units,
+                shownPrice,
+                share,
+                lost,
+                packSize,
+                granted,
+                itemId);
     }
 }

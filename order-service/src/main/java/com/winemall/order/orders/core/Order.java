@@ -52,7 +52,7 @@ public final class Order {
                         new Placement(
                                 id,
                                 customer,
-                                new Placement.Terms(origin, whenOutOfStock, null, null),
+                                new Placement.Terms(origin, whenOutOfStock, null, null, 0),
                                 now,
                                 now.plus(times.waitMax())),
                         lines,
@@ -66,12 +66,12 @@ public final class Order {
     public static Order ofSale(
             OrderId id,
             CustomerId customer,
-            LineItem line,
+            List<LineItem> lines,
             Placement.Terms terms,
             OrderTimes times,
             Instant now) {
         var placement = new Placement(id, customer, terms, now, now.plus(times.waitMax()));
-        return pending(placement, List.of(line), Checkout.NONE, times);
+        return pending(placement, lines, Checkout.NONE, times);
     }
 
     /// Creates an order that sends units of another one again, at no charge.
@@ -398,6 +398,10 @@ public final class Order {
 
     public @Nullable SaleId saleId() {
         return placement.terms().saleId();
+    }
+
+    public int minimumBottles() {
+        return placement.terms().minimumBottles();
     }
 
     public Checkout checkout() {

@@ -47,7 +47,8 @@ final class OrderEvents {
                 order.waitUntil(),
                 order.placedAt(),
                 isCharged ? rate : null,
-                settings.law().zone().getId());
+                settings.law().zone().getId(),
+                order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null);
     }
 
     private static OrderLine line(LineItem line, boolean isFree) {

@@ -13,13 +13,15 @@ public enum OrderOrigin {
     /// The customer took a share of an allocation.
     SHARE,
     /// The customer's wish for more units of a sale was granted.
-    WISH;
+    WISH,
+    /// The customer's lot won in a ballot, or was the next one when units came back.
+    BALLOT;
 
     /// Returns whether the customer may be away when the order is placed. Such an order gets the
     /// longer time to pay.
     boolean isUnattended() {
         return switch (this) {
-            case STAFF, QUEUE, WISH -> true;
+            case STAFF, QUEUE, WISH, BALLOT -> true;
             case CHECKOUT, ADMISSION, SHARE -> false;
         };
     }

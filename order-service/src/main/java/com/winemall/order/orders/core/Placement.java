@@ -20,9 +20,11 @@ public record Placement(
     ///   stock
     /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
     ///   default
+    /// @param minimumBottles that the sale demands for an order; 0 for no minimum
     public record Terms(
             OrderOrigin origin,
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
-            @Nullable Duration reservationWindow) {}
+            @Nullable Duration reservationWindow,
+            int minimumBottles) {}
 }

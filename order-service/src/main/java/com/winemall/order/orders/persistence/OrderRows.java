@@ -55,6 +55,7 @@ final class OrderRows {
                             column("status", "text", Order::status),
                             column("lines", "jsonb", it -> json(it.lines())),
                             column("coupon_code", "text", it -> it.checkout().couponCode()),
+                            column("minimum_bottles", "integer", Order::minimumBottles),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
                             column(
                                     "placed_by",
@@ -253,7 +254,8 @@ final class OrderRows {
                         convert(row.getObject("sale_id", UUID.class), SaleId::new),
                         convert(
                                 row.getObject("reservation_seconds", Long.class),
-                                Duration::ofSeconds)),
+                                Duration::ofSeconds),
+                        row.getInt("minimum_bottles")),
                 instant(row, "placed_at"),
                 instant(row, "wait_until"));
     }

@@ -7,6 +7,7 @@ import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.sales.core.LogEntry.Action;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ record ListChanges(SaleEffects effects, SaleContext context, Supplier<Holdings> 
                         Order.ofSale(
                                 orderId,
                                 customer,
-                                line,
+                                List.of(line),
                                 terms,
                                 context.orderTimes(),
                                 context.now()));

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
 public final class LockedSale {
 
+    final LockedOffer offer;
     final SaleId id;
     final Instant now;
     final SaleContext context;
@@ -40,7 +41,8 @@ public final class LockedSale {
     @Nullable Instant dueAt;
     @Nullable Instant deletedAt;
 
-    public LockedSale(Sale stored, SaleRecords records, SaleContext context) {
+    LockedSale(LockedOffer offer, Sale stored, SaleRecords records, SaleContext context) {
+        this.offer = offer;
         this.stored = stored;
         this.records = records;
         this.context = context;
@@ -208,7 +210,8 @@ public final class LockedSale {
                 cancellation,
                 dueAt,
                 stored.createdAt(),
-                deletedAt);
+                deletedAt,
+                stored.item());
     }
 
     public SaleEffects effects() {

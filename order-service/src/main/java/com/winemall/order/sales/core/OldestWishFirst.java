@@ -5,6 +5,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
+import java.util.List;
 import java.util.Objects;
 
 /// The wishes of a release get one unit each in turn, beginning with the oldest wish. Each wish has
@@ -52,6 +53,6 @@ record OldestWishFirst(LockedSale sale) implements WishPolicy {
                         sale.plan.productId(), quantity, Objects.requireNonNull(sale.plan.price()));
         var terms = sale.current().terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL);
         return Order.ofSale(
-                id, wish.customerId(), line, terms, sale.context.orderTimes(), sale.now);
+                id, wish.customerId(), List.of(line), terms, sale.context.orderTimes(), sale.now);
     }
 }

@@ -3,14 +3,15 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.Placement;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A limited sale as it is stored. [LockedSale] has the rules that change it.
+/// The limited sale of one wine as it is stored. [LockedSale] has the rules that change it.
 ///
-/// @param id also names its allotment in product-service, and is the `saleId` of its orders
+/// @param id also names its allotment in product-service
 /// @param plan has no price until the units are allotted, if they are sold at the list price
 /// @param wine its title for the mails; absent until the units are allotted
 /// @param opensAt the actual start, which an operator may bring forward
@@ -36,11 +37,18 @@ public record Sale(
         @Nullable SaleCancellation cancellation,
         @Nullable Instant dueAt,
         Instant createdAt,
-        @Nullable Instant deletedAt) {
+        @Nullable Instant deletedAt,
+        Item item) {
 
     /// Creates a sale that has not asked for units yet: see [LockedSale#schedule].
     public static Sale planned(
             SaleId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
+        return planned(id, new Item(id, 0), kind, plan, leftover, now);
+    }
+
+    /// Creates such a sale as an item of an offer.
+    public static Sale planned(
+            SaleId id, Item item, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
         return new Sale(
                 id,
                 kind,
@@ -57,7 +65,8 @@ public record Sale(
                 null,
                 null,
                 now,
-                null);
+                null,
+                item);
     }
 
     /// Returns how many units it still needs to open, or 0 if that is not known.
@@ -104,7 +113,21 @@ public record Sale(
 
     /// Returns the terms of an order that draws from this sale's allotment.
     public Placement.Terms terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock) {
-        return new Placement.Terms(origin, whenOutOfStock, id, plan.paymentWindow());
+        boolean hasMinimum =
+                origin == OrderOrigin.ADMISSION
+                        || origin == OrderOrigin.SHARE
+                        || origin == OrderOrigin.BALLOT;
+        return new Placement.Terms(
+                origin,
+                whenOutOfStock,
+                item.offerId(),
+                plan.paymentWindow(),
+                hasMinimum ? plan.minimumBottles() : 0);
+    }
+
+    /// Returns the line of an order that draws these units from this sale's allotment.
+    public LineItem line(int quantity) {
+        return LineItem.ofItem(id, plan.productId(), quantity);
     }
 
     /// Returns the merchant's words if the sale was cancelled, and otherwise null.
@@ -130,8 +153,15 @@ public record Sale(
                 cancellation,
                 null,
                 createdAt,
-                deletedAt);
+                deletedAt,
+                item);
     }
+
+    /// The place of a sale in its [Offer].
+    ///
+    /// @param offerId the id of the first item, which is the `saleId` of all their orders
+    /// @param position from 0
+    public record Item(SaleId offerId, int position) {}
 
     /// What the customers on the list of an allocation were told.
     ///

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param message the merchant's words in the offers of an allocation. Only staff and the customers
 ///   on its list can read them
 /// @param waysToPay those of the shop's ways that its customers may use; empty for all of them
+/// @param minimumBottles that a customer has to order from the whole offer; 0 for no minimum
+/// @param ballot absent unless it is one
 public record SalePlan(
         String name,
         ProductId productId,
@@ -39,7 +41,9 @@ public record SalePlan(
         @Nullable Duration paymentWindow,
         @JsonIgnore Safeguards safeguards,
         @JsonIgnore @Nullable String message,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedWay> waysToPay) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedWay> waysToPay,
+        @JsonIgnore int minimumBottles,
+        @JsonIgnore @Nullable BallotTerms ballot) {
 
     public static final int QUANTITY_MAX = 1_000_000;
     public static final int MESSAGE_LENGTH_MAX = 2_000;
@@ -86,7 +90,9 @@ public record SalePlan(
                 paymentWindow,
                 safeguards,
                 message,
-                waysToPay);
+                waysToPay,
+                minimumBottles,
+                ballot);
     }
 
     /// Takes over those values of the other plan that can change while a release is open.
@@ -127,6 +133,8 @@ public record SalePlan(
                 window,
                 safeguards,
                 message,
-                ways);
+                ways,
+                minimumBottles,
+                ballot);
     }
 }

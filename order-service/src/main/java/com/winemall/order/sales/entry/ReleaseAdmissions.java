@@ -123,7 +123,7 @@ class ReleaseAdmissions implements PoolOwner {
         return Order.ofSale(
                 new OrderId(admission.reference()),
                 new CustomerId(admission.person()),
-                LineItem.ordered(release.plan().productId(), admission.quantity(), null),
+                List.of(LineItem.ordered(release.plan().productId(), admission.quantity(), null)),
                 terms,
                 times,
                 now);

@@ -12,8 +12,10 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleCancellation;
@@ -54,6 +56,16 @@ class JdbcSales implements Sales {
                     "id",
                     List.of(
                             column("id", "uuid", Sale::id),
+                            column("offer_id", "uuid", it -> it.item().offerId()),
+                            column("item_position", "integer", it -> it.item().position()),
+                            column("minimum_bottles", "integer", it -> it.plan().minimumBottles()),
+                            column(
+                                    "ballot_terms",
+                                    "jsonb",
+                                    it ->
+                                            it.plan().ballot() == null
+                                                    ? null
+                                                    : JSON.writeValueAsString(it.plan().ballot())),
                             column("kind", "text", Sale::kind),
                             column("name", "text", it -> it.plan().name()),
                             column("product_id", "uuid", it -> it.plan().productId()),
@@ -238,6 +250,16 @@ class JdbcSales implements Sales {
     }
 
     @Override
+    public Optional<Offer> findOffer(SaleId id) {
+        var items =
+                jdbc.sql(SELECT + "where offer_id = :id")
+                        .param("id", id.value())
+                        .query(JdbcSales::sale)
+                        .list();
+        return items.isEmpty() ? Optional.empty() : Optional.of(new Offer(items));
+    }
+
+    @Override
     public SaleRecords recordsOf(SaleId id) {
         return new JdbcSaleRecords(id, jdbc, allocations, wishes);
     }
@@ -346,6 +368,7 @@ class JdbcSales implements Sales {
 
     private static Sale sale(ResultSet row, int number) throws SQLException {
         var window = row.getObject("payment_window_seconds", Long.class);
+        var ballot = row.getString("ballot_terms");
         var title = row.getString("wine_title");
         return new Sale(
                 new SaleId(row.getObject("id", UUID.class)),
@@ -364,7 +387,9 @@ class JdbcSales implements Sales {
                         window == null ? null : Duration.ofSeconds(window),
                         safeguards(row),
                         row.getString("offer_message"),
-                        list(row.getString("ways_to_pay"), WAYS)),
+                        list(row.getString("ways_to_pay"), WAYS),
+                        row.getInt("minimum_bottles"),
+                        ballot == null ? null : JSON.readValue(ballot, BallotTerms.class)),
                 title == null ? null : JSON.readValue(title, LocalizedText.class),
                 leftover(row),
                 SaleStatus.valueOf(row.getString("status")),
@@ -387,6 +412,9 @@ class JdbcSales implements Sales {
                 cancellation(row),
                 instantOrNull(row, "due_at"),
                 instant(row, "created_at"),
-                instantOrNull(row, "deleted_at"));
+                instantOrNull(row, "deleted_at"),
+                new Sale.Item(
+                        new SaleId(row.getObject("offer_id", UUID.class)),
+                        row.getInt("item_position")));
     }
 }

@@ -171,6 +171,8 @@ record NewSale(
                 paymentWindow,
                 Objects.requireNonNullElse(safeguards, Safeguards.NONE),
                 message,
-                waysToPay == null ? List.of() : WayForm.offered("waysToPay", waysToPay));
+                waysToPay == null ? List.of() : WayForm.offered("waysToPay", waysToPay),
+                0,
+                null);
     }
 }

@@ -73,6 +73,8 @@ record SalePatch(
                 message == null ? plan.message() : message.orElse(null),
                 waysToPay == null
                         ? plan.waysToPay()
-                        : WayForm.offered("waysToPay", waysToPay.orElse(List.of())));
+                        : WayForm.offered("waysToPay", waysToPay.orElse(List.of())),
+                plan.minimumBottles(),
+                plan.ballot());
     }
 }

@@ -143,7 +143,8 @@ class PaidOrderTest {
     @Test
     void a_case_counts_with_its_bottles_and_the_lines_have_the_vat_of_the_total() {
         var cases =
-                new LineItem(a(1, 0).productId(), LocalizedText.of("A"), 52, 2, null, 0, 0, 6, 0);
+                new LineItem(
+                        a(1, 0).productId(), LocalizedText.of("A"), 52, 2, null, 0, 0, 6, 0, null);
 
         var payment = order(312, 104, cases, b(1, 96)).bookings().getFirst();
 
@@ -213,7 +214,16 @@ class PaidOrderTest {
 
     private static LineItem at39000(int quantity) {
         return new LineItem(
-                a(1, 0).productId(), LocalizedText.of("A"), 39_000, quantity, null, 0, 0, null, 0);
+                a(1, 0).productId(),
+                LocalizedText.of("A"),
+                39_000,
+                quantity,
+                null,
+                0,
+                0,
+                null,
+                0,
+                null);
     }
 
     private static LineItem a(int quantity, long discount) {
@@ -226,7 +236,8 @@ class PaidOrderTest {
                 discount,
                 0,
                 null,
-                0);
+                0,
+                null);
     }
 
     private static LineItem b(int quantity, long discount) {
@@ -239,7 +250,8 @@ class PaidOrderTest {
                 discount,
                 0,
                 null,
-                0);
+                0,
+                null);
     }
 
     private static Bill bill(long deliveryCost, LineItem... lines) {

@@ -153,6 +153,7 @@ class WithdrawalIT {
                         false,
                         Instant.now().plus(Shop.WINDOW),
                         300_000L,
+                        null,
                         null));
         shop.customer.awaitStatus(order, "NOTPAYED");
         shop.deliver(shop.pay(order));

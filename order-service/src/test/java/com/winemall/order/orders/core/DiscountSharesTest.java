@@ -69,6 +69,7 @@ class DiscountSharesTest {
                 0,
                 0,
                 null,
-                0);
+                0,
+                null);
     }
 }

@@ -55,7 +55,8 @@ class LockedOrderTest {
                                 750,
                                 0,
                                 null,
-                                0),
+                                0,
+                                null),
                         new LineItem(
                                 BAROLO,
                                 LocalizedText.of("Barolo"),
@@ -65,7 +66,8 @@ class LockedOrderTest {
                                 250,
                                 0,
                                 null,
-                                0));
+                                0,
+                                null));
         assertThat(it.order.bill()).isEqualTo(new Bill(lines, 80_000, 1_000, 0));
         assertThat(it.order)
                 .extracting(
@@ -123,7 +125,8 @@ class LockedOrderTest {
                                         0,
                                         0,
                                         null,
-                                        0)
+                                        0,
+                                        null)
                                 .hasRisen())
                 .isEqualTo(isTold);
     }
@@ -306,8 +309,8 @@ class LockedOrderTest {
                 Order.ofSale(
                         ID,
                         CUSTOMER,
-                        LineItem.agreed(ALMAVIVA, 2, 30_000),
-                        new Placement.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null),
+                        List.of(LineItem.agreed(ALMAVIVA, 2, 30_000)),
+                        new Placement.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null, 0),
                         TIMES,
                         NOON));
     }

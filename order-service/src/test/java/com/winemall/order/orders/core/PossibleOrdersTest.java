@@ -285,6 +285,7 @@ class PossibleOrdersTest {
                             false,
                             DUE,
                             null,
+                            null,
                             null));
         }
         outcomes.add(

@@ -108,6 +108,7 @@ class ReplacementRulesTest {
                                 false,
                                 DUE,
                                 null,
+                                null,
                                 null))
                 .answered(new PaymentProvider.Authorized(null))
                 .committed()

@@ -24,9 +24,19 @@ class SplitTest {
                             1_000,
                             0,
                             null,
-                            0),
+                            0,
+                            null),
                     new LineItem(
-                            BAROLO, LocalizedText.of("Barolo"), 20_000, 1, null, 222, 0, null, 0));
+                            BAROLO,
+                            LocalizedText.of("Barolo"),
+                            20_000,
+                            1,
+                            null,
+                            222,
+                            0,
+                            null,
+                            0,
+                            null));
 
     @Test
     void the_removed_units_and_the_rest_add_up() {

@@ -164,6 +164,7 @@ public final class StoredOrder {
                         false,
                         DUE,
                         couponMinimum,
+                        null,
                         null));
     }
 
@@ -180,14 +181,15 @@ public final class StoredOrder {
                 Order.ofSale(
                         ID,
                         CUSTOMER,
-                        LineItem.ordered(ALMAVIVA, 2, null),
+                        List.of(LineItem.ordered(ALMAVIVA, 2, null)),
                         new Placement.Terms(
                                 whenOutOfStock == WhenOutOfStock.RESERVE
                                         ? OrderOrigin.QUEUE
                                         : OrderOrigin.ADMISSION,
                                 whenOutOfStock,
                                 new SaleId(new UUID(0, 5)),
-                                null),
+                                null,
+                                0),
                         TIMES,
                         NOON));
     }
@@ -406,6 +408,7 @@ public final class StoredOrder {
                 80_000 - discount + deliveryCost,
                 false,
                 DUE,
+                null,
                 null,
                 null);
     }

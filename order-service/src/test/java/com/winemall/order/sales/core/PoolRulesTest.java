@@ -57,7 +57,9 @@ class PoolRulesTest {
                         null,
                         safeguards,
                         null,
-                        List.of());
+                        List.of(),
+                        0,
+                        null);
         var stored = planned(RELEASE).then(it -> it.planning().replan(wide)).earmarked(5);
 
         assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(65));

@@ -123,7 +123,9 @@ final class StoredSale implements SaleRecords, ReleasePools {
                 null,
                 Safeguards.NONE,
                 null,
-                List.of());
+                List.of(),
+                0,
+                null);
     }
 
     StoredSale at(Instant time) {
@@ -213,7 +215,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     <R> R change(Function<LockedSale, R> rule) {
-        var locked = new LockedSale(sale, this, context());
+        var locked = new LockedOffer(new Offer(List.of(sale)), _ -> this, context()).first();
         var result = rule.apply(locked);
         sale = locked.current();
         store(locked.effects());

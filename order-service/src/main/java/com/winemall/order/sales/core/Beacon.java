@@ -1,0 +1,32 @@
+package com.winemall.order.sales.core;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/// A public source of randomness that the shop cannot foresee (ADR 93).
+public interface Beacon {
+
+    /// Names the first round at or after this time, without a call. Returns empty in a shop that
+    /// has no beacon.
+    Optional<Round> roundAt(Instant time);
+
+    /// Fetches a round and verifies its signature. Call it outside any transaction.
+    ///
+    /// @return empty while the round cannot be had
+    Optional<Value> find(Round round);
+
+    /// A round of a drand chain. Hashes and keys are hexadecimal.
+    ///
+    /// @param genesisTime of round 1, in seconds since 1970
+    /// @param period between two rounds, in seconds
+    record Round(
+            String chainHash,
+            String publicKey,
+            String scheme,
+            long genesisTime,
+            int period,
+            long round) {}
+
+    /// What the chain has published for a round, in hexadecimal.
+    record Value(long round, String randomness, String signature) {}
+}

@@ -1,0 +1,33 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// The wines that are sold together, on one page and in one order. Each is a [Sale] of its own, and
+/// all have the same kind, name, times and safeguards (ADR 91).
+///
+/// @param items in the merchant's order
+public record Offer(List<Sale> items) {
+
+    public static final int ITEMS_MAX = 12;
+
+    public Offer {
+        items = items.stream().sorted(Comparator.comparingInt(it -> it.item().position())).toList();
+    }
+
+    public SaleId id() {
+        return first().id();
+    }
+
+    /// Returns the item from which the offer has its id, and its shared terms are read.
+    public Sale first() {
+        return items.getFirst();
+    }
+
+    public Optional<Sale> item(ProductId wine) {
+        return items.stream().filter(it -> it.plan().productId().equals(wine)).findAny();
+    }
+}
