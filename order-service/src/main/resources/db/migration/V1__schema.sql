@@ -482,7 +482,7 @@ create table sale (
     constraint sale_has_had_units
         check (quantity >= 0 and given_back >= 0 and written_off >= 0 and counter_taken >= 0
                and quantity + given_back + written_off + counter_taken > 0),
-    constraint sale_kind_is_known check (kind in ('RELEASE', 'ALLOCATION')),
+    constraint sale_kind_is_known check (kind in ('RELEASE', 'ALLOCATION', 'BALLOT')),
     constraint sale_status_is_known check (status in
         ('SCHEDULED', 'ALLOTTING', 'OPEN', 'CLOSING', 'SETTLED', 'KEPT', 'RETURNING', 'CLOSED')),
     -- An allocation that is closed before its start begins and ends at that moment.
@@ -534,6 +534,27 @@ create table allocation_log (
 );
 
 create index allocation_log_customer on allocation_log (allocation_id, customer_id);
+
+-- The progress of a ballot from the closing of its list on; see Ballot.
+create table ballot (
+    offer_id       uuid        primary key references sale (id),
+    list_closed_at timestamptz not null
+);
+
+-- What the entrants of a ballot ask for. The list is made of the entries that are not withdrawn.
+create table ballot_entry (
+    offer_id      uuid        not null references sale (id),
+    customer_id   uuid        not null,
+    person        text        collate "C" not null, -- the hash that stands for the customer in public
+    units         integer[]   not null, -- for each item of the offer
+    accepts_fewer boolean     not null,
+    mailbox       text,       -- a hash that includes the offer
+    excluded_by   text,       -- the member of staff
+    withdrawn     boolean     not null default false, -- the row stays, so that its exclusion does
+    entered_at    timestamptz not null,
+    constraint ballot_entry_once_per_customer primary key (offer_id, customer_id),
+    constraint ballot_entry_once_per_person unique (offer_id, person)
+);
 
 -- How many more units the customers of a release would like. They are granted from what is left.
 create table wish (

@@ -93,6 +93,14 @@ public record Sale(
         return kind == SaleKind.RELEASE;
     }
 
+    public boolean isAllocation() {
+        return kind == SaleKind.ALLOCATION;
+    }
+
+    public boolean isBallot() {
+        return kind == SaleKind.BALLOT;
+    }
+
     /// Returns who can enter a release when, and have how many units.
     public Waves waves() {
         return new Waves(this);

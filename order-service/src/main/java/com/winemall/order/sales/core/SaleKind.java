@@ -5,5 +5,7 @@ public enum SaleKind {
     /// All customers can enter, and the first ones get the units.
     RELEASE,
     /// The customers on the merchant's list have some days to take their shares.
-    ALLOCATION
+    ALLOCATION,
+    /// All customers can enter for some days, and a draw decides who gets the units.
+    BALLOT
 }

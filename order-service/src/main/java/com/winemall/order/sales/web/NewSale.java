@@ -44,6 +44,7 @@ record NewSale(
         @Nullable Duration paymentWindow,
         @Nullable Safeguards safeguards,
         @Nullable SaleKind kind,
+        @Nullable @Valid BallotForm ballot,
         @Nullable @Valid Leftover leftover,
         @Nullable @Size(max = SalePlan.MESSAGE_LENGTH_MAX) String message,
         @Nullable List<@Valid @NotNull WayForm> waysToPay) {
@@ -72,7 +73,7 @@ record NewSale(
                 "must be from PT1S to P30D",
                 problems);
         require(
-                kind == SaleKind.RELEASE || !plan.hasReleaseTerms(),
+                kind != SaleKind.ALLOCATION || !plan.hasReleaseTerms(),
                 "kind",
                 "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards",
                 problems);
@@ -82,6 +83,7 @@ record NewSale(
                 "is for the kind ALLOCATION",
                 problems);
         requireValidSafeguards(plan, problems);
+        BallotForm.requireValid(kind, plan, problems);
         if (!plan.tiers().isEmpty()) {
             requireValidTiers(plan, problems);
         }
@@ -149,7 +151,7 @@ record NewSale(
                 problems);
     }
 
-    private static void require(
+    static void require(
             boolean isValid, String field, String message, List<InvalidField> problems) {
         if (!isValid) {
             problems.add(new InvalidField(field, message));

@@ -90,7 +90,7 @@ class SaleController {
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewSale body) {
         var kind = Objects.requireNonNullElse(body.kind(), SaleKind.RELEASE);
         var plan = NewSale.requireValid(kind, body.plan(), clock.instant());
-        if (kind == SaleKind.RELEASE && body.leftover() != null) {
+        if (kind != SaleKind.ALLOCATION && body.leftover() != null) {
             throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
         }
         var leftover = Objects.requireNonNullElse(body.leftover(), Leftover.FOR_SALE);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tiers empty to open to all at once
 /// @param paymentWindow empty for the shop's default
 /// @param safeguards replace all earlier ones; empty for none
+/// @param ballot replaces all terms of a ballot
 /// @param message in the offers that an allocation sends from now on; empty for none
 /// @param waysToPay empty for the shop's ways
 @SuppressWarnings("NullableOptional") // null: unchanged
@@ -50,6 +51,7 @@ record SalePatch(
         @Nullable Optional<@Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull Tier>> tiers,
         @Nullable Optional<Duration> paymentWindow,
         @Nullable Optional<Safeguards> safeguards,
+        @Nullable @Valid BallotForm ballot,
         @Nullable Optional<@Size(max = SalePlan.MESSAGE_LENGTH_MAX) String> message,
         @Nullable Optional<List<@Valid @NotNull WayForm>> waysToPay)
         implements Patch {

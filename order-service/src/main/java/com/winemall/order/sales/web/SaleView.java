@@ -44,6 +44,7 @@ record SaleView(
         long waiting,
         @Nullable Long unpaid,
         @Nullable String lotteryHash,
+        @Nullable BallotView ballot,
         Instant now) {
 
     /// Returns null if the sale has no safeguards, so that the field is left out.
@@ -109,6 +110,7 @@ record SaleView(
                 0,
                 null,
                 lotteryHash,
+                null,
                 now);
     }
 
@@ -131,6 +133,7 @@ record SaleView(
                 pool.waiting(),
                 pool.held(),
                 lotteryHash,
+                null,
                 now);
     }
 

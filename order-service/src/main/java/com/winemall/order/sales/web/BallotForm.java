@@ -1,0 +1,83 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
+import org.jspecify.annotations.Nullable;
+
+/// The terms of a ballot as staff enter them.
+///
+/// @param listClosesAt absent for `entriesUntil`
+/// @param winsMax how many of the wines one person can win; absent for all
+/// @param usesBeacon absent to use the beacon if the shop has one
+record BallotForm(
+        @NotNull Instant entriesUntil,
+        @Nullable Instant listClosesAt,
+        @NotNull Instant drawAt,
+        @Nullable @Min(1) @Max(Offer.ITEMS_MAX) Integer winsMax,
+        @Nullable Boolean usesBeacon) {
+
+    private static final Duration ENTRIES_MAX = Duration.ofDays(56);
+
+    /// Names the round of the beacon.
+    BallotTerms terms(Beacon beacon) {
+        var round = Boolean.FALSE.equals(usesBeacon) ? null : beacon.roundAt(drawAt).orElse(null);
+        if (round == null && Boolean.TRUE.equals(usesBeacon)) {
+            throw ProblemException.invalid("ballot.usesBeacon", "needs a shop that has a beacon");
+        }
+        return new BallotTerms(
+                entriesUntil,
+                Objects.requireNonNullElse(listClosesAt, entriesUntil),
+                drawAt,
+                winsMax,
+                round);
+    }
+
+    static void requireValid(SaleKind kind, SalePlan plan, List<InvalidField> problems) {
+        var terms = plan.ballot();
+        NewSale.require(
+                (kind == SaleKind.BALLOT) == (terms != null),
+                "ballot",
+                "must be present for the kind BALLOT, and only for it",
+                problems);
+        if (terms == null) {
+            return;
+        }
+        NewSale.require(
+                !plan.waitingLine()
+                        && plan.arrivalsPerSecond() == null
+                        && plan.tiers().isEmpty()
+                        && plan.safeguards().lotteryWindow() == null,
+                "kind",
+                "BALLOT has no waitingLine, arrivalsPerSecond, tiers or lotteryWindow",
+                problems);
+        var window = Duration.between(plan.startsAt(), terms.entriesUntil());
+        NewSale.require(
+                window.isPositive() && window.compareTo(ENTRIES_MAX) <= 0,
+                "ballot.entriesUntil",
+                "must be after startsAt, by eight weeks at most",
+                problems);
+        NewSale.require(
+                !terms.listClosesAt().isBefore(terms.entriesUntil()),
+                "ballot.listClosesAt",
+                "must not be before entriesUntil",
+                problems);
+        NewSale.require(
+                terms.drawAt().isAfter(terms.listClosesAt())
+                        && terms.drawAt().isBefore(plan.endsAt()),
+                "ballot.drawAt",
+                "must be after the list has closed, and before endsAt",
+                problems);
+    }
+}
