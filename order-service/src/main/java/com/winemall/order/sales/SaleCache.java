@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import com.winemall.order.sales.core.Offer;
 import org.springframework.stereotype.Component;
 
 /// The sales that this instance has cached. All instances are notified of a change; if a
@@ -26,7 +27,7 @@ public class SaleCache implements NotificationListener, SaleWays {
 
     private final Sales sales;
     private final PostgresNotifications notifications;
-    private final Cache<SaleId, Optional<Sale>> known =
+    private final Cache<SaleId, Optional<Offer>> known =
             Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(REMEMBERED).build();
 
     SaleCache(Sales sales, PostgresNotifications notifications) {
@@ -36,7 +37,12 @@ public class SaleCache implements NotificationListener, SaleWays {
 
     /// Returns empty if there is no such sale, or it was deleted.
     public Optional<Sale> find(SaleId id) {
-        return known.get(id, _ -> sales.find(id).filter(sale -> sale.deletedAt() == null));
+        return findOffer(id).map(Offer::first);
+    }
+
+    /// Returns empty if there is no such offer, or it was deleted.
+    public Optional<Offer> findOffer(SaleId id) {
+        return known.get(id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
     }
 
     /// Returns empty if there is no such sale, or it was deleted, or it is an allocation.

@@ -30,6 +30,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -82,7 +83,7 @@ class AllocationController {
                                 stage(allocation),
                                 plan.message(),
                                 allocation.cancellationMessage(),
-                                ShareView.of(share, holdings)));
+                                ShareView.of(share, holdings), null, null));
     }
 
     private Stage stage(Sale allocation) {
@@ -117,7 +118,7 @@ class AllocationController {
 
     @Operation(summary = "Choose where the rest of an allocation goes")
     @PutMapping("/{id}/leftover")
-    AllocationView choose(@PathVariable UUID id, @Valid @RequestBody Leftover body) {
+    AllocationView choose(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody Leftover body) {
         var allocation = known.allocation(id);
         known.requireValid(body, allocation.plan(), "");
         return view(views.done(id, running.choose(allocation.id(), body)));
@@ -138,6 +139,16 @@ class AllocationController {
             Instant endsAt,
             Stage status,
             @Nullable String message,
+            @Nullable String calledOff,
+            @JsonUnwrapped ShareView share,
+            @Nullable Integer minimumBottles,
+            @Nullable List<OwnItem> items) {}
+
+    /// The customer's share of one wine.
+    record OwnItem(
+            ProductId productId,
+            long price,
+            Stage status,
             @Nullable String calledOff,
             @JsonUnwrapped ShareView share) {}
 

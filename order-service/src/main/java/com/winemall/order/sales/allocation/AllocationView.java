@@ -35,7 +35,9 @@ record AllocationView(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedWay> waysToPay,
         AllocationStatus status,
         @Nullable Integer available,
-        @Nullable AllocationTotals totals) {
+        @Nullable AllocationTotals totals,
+        @Nullable Integer minimumBottles,
+        @Nullable List<AllocationItem> items) {
 
     static AllocationView of(Sale allocation, @Nullable Holdings holdings) {
         var plan = allocation.plan();
@@ -52,8 +54,19 @@ record AllocationView(
                 plan.waysToPay(),
                 AllocationStatus.of(allocation),
                 allocation.missing() > 0 ? allocation.available() : null,
-                holdings == null ? null : AllocationTotals.of(allocation, holdings));
+                holdings == null ? null : AllocationTotals.of(allocation, holdings), null, null);
     }
+
+    /// One wine of an allocation.
+    record AllocationItem(
+            ProductId productId,
+            int quantity,
+            @Nullable Long price,
+            Leftover leftover,
+            AllocationStatus status,
+            @Nullable Integer available,
+            @Nullable String calledOff,
+            @Nullable AllocationTotals totals) {}
 
     /// The totals of an allocation. They count units, except for `customers`, and leave out orders
     /// that have ended.

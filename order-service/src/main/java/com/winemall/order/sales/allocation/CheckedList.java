@@ -50,6 +50,7 @@ record CheckedList(List<CheckedRow> rows) {
                             row.number(),
                             row.email(),
                             row.quantity(),
+                            null,
                             member == null ? null : member.id(),
                             member == null ? null : member.name(),
                             fault(row, member, seen.add(key(row.email())))));
@@ -119,6 +120,7 @@ record CheckedList(List<CheckedRow> rows) {
             int row,
             String email,
             @Nullable Integer quantity,
+            @Nullable List<@Nullable Integer> quantities,
             @Nullable CustomerId customerId,
             @Nullable String name,
             @Nullable Fault fault) {}

@@ -122,7 +122,7 @@ class ListController {
 
     /// Returns each customer's share and orders, in the order of the list.
     @GetMapping
-    List<ListedShare> shares(@PathVariable UUID id, HttpServletRequest request) {
+    List<ListedShare> shares(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, HttpServletRequest request) {
         var holdings = sales.recordsOf(known.allocation(id).id()).holdings();
         var people = byId(holdings.shares().stream().map(Share::customerId).toList(), request);
         return holdings.shares().stream()
@@ -132,7 +132,7 @@ class ListController {
                             share.customerId(),
                             member == null ? null : member.email(),
                             member == null ? null : member.name(),
-                            ShareView.of(share, holdings));
+                            ShareView.of(share, holdings), null);
                 })
                 .toList();
     }
@@ -141,7 +141,7 @@ class ListController {
     @GetMapping(produces = CSV)
     ResponseEntity<StreamingResponseBody> download(
             @PathVariable UUID id, HttpServletRequest request) {
-        var rows = shares(id, request);
+        var rows = shares(id, null, request);
         return CsvWriter.download(
                 "allocation.csv",
                 out -> {
@@ -262,6 +262,7 @@ class ListController {
     SuggestedList suggest(
             HttpServletRequest request,
             @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
             @RequestParam(defaultValue = "24") @Min(1) @Max(120) int months,
             @RequestParam(defaultValue = "6") @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX)
                     int perCustomer) {
@@ -280,7 +281,7 @@ class ListController {
             var member = Objects.requireNonNull(people.get(confirmed.get(i).customerId()));
             rows.add(
                     new SuggestedShare(
-                            member.email(), member.name(), shares[i], confirmed.get(i).spent()));
+                            member.email(), member.name(), shares[i], null, confirmed.get(i).spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"
@@ -300,6 +301,7 @@ class ListController {
             Caller caller,
             HttpServletRequest request,
             @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewGrant body) {
         holidays.requireOpen();
         rewinds.requireSelling();
@@ -335,7 +337,7 @@ class ListController {
     /// Lists the log of the allocation, the newest entry first.
     @Operation(summary = "List what has happened in an allocation")
     @GetMapping("/log")
-    PageOf<LoggedAction> log(@PathVariable UUID id, @Valid Paging paging) {
+    PageOf<LoggedAction> log(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
         paging.refuseAfter();
         var allocation = known.allocation(id);
         return PageOf.of(
@@ -358,7 +360,7 @@ class ListController {
     /// error names its row.
     ///
     /// @param quantity 0 for a customer who can only wish
-    record NewShare(String email, Integer quantity) {}
+    record NewShare(String email, @Nullable Integer quantity, @Nullable List<@Nullable Integer> quantities) {}
 
     record NewGrant(
             @NotBlank @Size(max = 254) String email,
@@ -370,10 +372,11 @@ class ListController {
             CustomerId customerId,
             @Nullable String email,
             @Nullable String name,
-            @JsonUnwrapped ShareView share) {}
+            @JsonUnwrapped ShareView share,
+            @Nullable List<ShareView> items) {}
 
     record SuggestedList(String rule, List<SuggestedShare> rows) {}
 
     /// @param spent in minor units
-    record SuggestedShare(String email, String name, int quantity, long spent) {}
+    record SuggestedShare(String email, String name, int quantity, @Nullable List<Integer> quantities, long spent) {}
 }

@@ -5,26 +5,46 @@ import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Standing;
 import com.winemall.tokens.AccountPeriod;
 import java.time.Instant;
+import com.winemall.order.sales.core.Offer;
+import java.util.Map;
+import com.winemall.contracts.SaleId;
 import org.jspecify.annotations.Nullable;
 
-/// A customer's request for units of a sale.
+/// A customer's request for units of an offer.
 ///
 /// @param standing decides about the tier, if the release has any
 /// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
 ///   say
+/// @param quantities the units by the id of their item; there is at least one, and none is 0
 /// @param acceptsFewer whether the customer takes fewer units if too few are left
 /// @param key a repeated request with the same key gets the same answer
 /// @param ticket from the waiting room
 /// @param arrivedAt when the entry arrived at the gateway; null for now
 public record EnterSale(
-        Sale sale,
+        Offer offer,
         CustomerId customerId,
         Standing standing,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
-        int quantity,
+        Map<SaleId, Integer> quantities,
         boolean acceptsFewer,
         @Nullable String key,
         @Nullable String ticket,
-        @Nullable Instant arrivedAt) {}
+        @Nullable Instant arrivedAt) {
+
+    /// Returns the first item, which has the offer's id and its shared terms.
+    public Sale sale() {
+        return offer.first();
+    }
+
+    /// Returns 0 if the customer does not ask for this wine.
+    public int quantityOf(Sale item) {
+        return quantities.getOrDefault(item.id(), 0);
+    }
+
+    /// Returns the units of all wines together.
+    public int quantity() {
+        return quantities.values().stream().mapToInt(Integer::intValue).sum();
+    }
+}

@@ -22,6 +22,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import com.winemall.contracts.ProductId;
+import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
 /// A customer's entry to a sale. The gateway sends all new entries in batches to
@@ -84,7 +86,16 @@ class EntryController {
         return requests.of(sale).entryOf(sale, caller);
     }
 
-    /// @param quantity 1 if absent
+    /// @param items the wines that the customer asks for, in place of `quantity`
+    /// @param quantity of the offer's first wine; 1 if absent
     /// @param acceptsFewer if true, the customer takes fewer units when too few are left
-    record NewEntry(@Nullable @Min(1) Integer quantity, @Nullable Boolean acceptsFewer) {}
+    record NewEntry(
+            @Nullable List<@Nullable WantedItem> items,
+            @Nullable @Min(1) Integer quantity,
+            @Nullable Boolean acceptsFewer) {}
+
+    /// It has no validation annotations, because [SaleEntries] also has to check batched entries.
+    ///
+    /// @param quantity 0 is the same as leaving the wine out
+    record WantedItem(ProductId productId, Integer quantity) {}
 }

@@ -4,6 +4,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Draw;
 import java.time.Duration;
 import java.time.Instant;
+import com.winemall.contracts.ProductId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's entry to a sale.
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// @param retryAfter in seconds
 /// @param drawAt the time from which repeating the request returns the result of the lottery
 /// @param lotReceipt signed proof that the customer has a lot in that draw
+/// @param items the wines of the entry, in the offer's order
+/// @param acceptsFewer what the customer has chosen, if the entry is a lot
+/// @param excluded true if staff have excluded the entry from a ballot, and otherwise absent
 record EntryView(
         Outcome outcome,
         @Nullable OrderId orderId,
@@ -24,7 +29,34 @@ record EntryView(
         @Nullable String ticket,
         @Nullable Long retryAfter,
         @Nullable Instant drawAt,
-        @Nullable String lotReceipt) {
+        @Nullable String lotReceipt,
+        @Nullable List<EntryItem> items,
+        @Nullable Boolean acceptsFewer,
+        @Nullable Boolean excluded) {
+
+    /// One wine of an entry.
+    ///
+    /// @param quantity the admitted units, or those that a lot or a place in the queue asks for
+    /// @param position in the queue of this wine
+    /// @param place of the lot in a ballot's draw of this wine, from 1
+    /// @param won the units that the lot has won in a ballot
+    record EntryItem(
+            ProductId productId,
+            int quantity,
+            @Nullable Long position,
+            @Nullable Integer place,
+            @Nullable Integer won,
+            @Nullable OrderId orderId) {
+
+        static EntryItem of(ProductId wine, int quantity, @Nullable OrderId orderId) {
+            return new EntryItem(wine, quantity, null, null, null, orderId);
+        }
+    }
+
+    EntryView with(List<EntryItem> wines, @Nullable Boolean takesFewer) {
+        return new EntryView(
+                outcome, orderId, number, receipt, position, ticket, retryAfter, drawAt, lotReceipt, wines, takesFewer, excluded);
+    }
 
     enum Outcome {
         ADMITTED,
@@ -38,27 +70,27 @@ record EntryView(
 
     static EntryView admitted(OrderId orderId, long number, String receipt) {
         return new EntryView(
-                Outcome.ADMITTED, orderId, number, receipt, null, null, null, null, null);
+                Outcome.ADMITTED, orderId, number, receipt, null, null, null, null, null, null, null, null);
     }
 
     /// Shows an order of an allocation. It has no number and no receipt, because the order of
     /// arrival does not matter in an allocation.
     static EntryView of(Draw draw) {
         return new EntryView(
-                Outcome.ADMITTED, draw.orderId(), null, null, null, null, null, null, null);
+                Outcome.ADMITTED, draw.orderId(), null, null, null, null, null, null, null, null, null, null);
     }
 
     static EntryView waiting(long position) {
-        return new EntryView(Outcome.WAITING, null, null, null, position, null, null, null, null);
+        return new EntryView(Outcome.WAITING, null, null, null, position, null, null, null, null, null, null, null);
     }
 
     static EntryView queued(long position, String ticket, Duration wait) {
         return new EntryView(
-                Outcome.QUEUED, null, null, null, position, ticket, wait.toSeconds(), null, null);
+                Outcome.QUEUED, null, null, null, position, ticket, wait.toSeconds(), null, null, null, null, null);
     }
 
     static EntryView inLottery(Instant drawAt, String lotReceipt) {
         return new EntryView(
-                Outcome.IN_LOTTERY, null, null, null, null, null, null, drawAt, lotReceipt);
+                Outcome.IN_LOTTERY, null, null, null, null, null, null, drawAt, lotReceipt, null, null, null);
     }
 }

@@ -8,6 +8,7 @@ import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.starter.web.ProblemException;
 import java.util.UUID;
+import com.winemall.order.sales.core.Offer;
 import org.springframework.stereotype.Component;
 
 /// Finds the sales that requests name. Each method throws a [ProblemException] if there is none.
@@ -25,6 +26,11 @@ public class KnownSales {
     /// Needs no database while the sale is cached.
     Sale get(UUID id) {
         return cache.find(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    /// Needs no database while the offer is cached.
+    public Offer offer(UUID id) {
+        return cache.findOffer(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// Needs no database while the release is cached.

@@ -21,6 +21,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
+import com.winemall.order.sales.core.Offer;
+import java.util.Map;
+import java.util.HashMap;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.web.EntryController.WantedItem;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Checks and answers all entries to sales.
@@ -88,7 +93,12 @@ class SaleEntries implements EntryApi<EnterSale> {
             @Nullable String key,
             @Nullable String ticket,
             @Nullable Instant arrivedAt) {
-        int quantity = body == null ? 1 : Objects.requireNonNullElse(body.quantity(), 1);
+        var items = body == null ? null : body.items();
+        var ofFirst = body == null ? null : body.quantity();
+        if (items != null && ofFirst != null) {
+            throw ProblemException.invalid("quantity", "must be absent if there are items");
+        }
+        int quantity = Objects.requireNonNullElse(ofFirst, 1);
         if (quantity < 1) {
             throw ProblemException.invalid("quantity", "must be greater than or equal to 1");
         }
@@ -97,17 +107,45 @@ class SaleEntries implements EntryApi<EnterSale> {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
         rewinds.requireSelling();
+        var offer = known.offer(saleId);
         return new EnterSale(
-                known.get(saleId),
+                offer,
                 caller.id(),
                 new Standing(caller.grade(), caller.groups()),
                 caller.period(),
                 caller.confirmedAt(),
-                quantity,
+                items == null ? Map.of(offer.id(), quantity) : quantities(offer, items),
                 body != null && Boolean.TRUE.equals(body.acceptsFewer()),
                 key,
                 ticket,
                 arrivedAt);
+    }
+
+    private static Map<SaleId, Integer> quantities(Offer offer, List<@Nullable WantedItem> items) {
+        Map<SaleId, Integer> quantities = new HashMap<>();
+        for (int i = 0; i < items.size(); i++) {
+            var wanted = items.get(i);
+            var item = wanted == null ? null : offer.item(wanted.productId()).orElse(null);
+            if (wanted == null || item == null) {
+                throw invalidItem(i, "productId", "must be a wine of the event");
+            }
+            var units = wanted.quantity();
+            if (units == null || units < 0 || units > SalePlan.PER_CUSTOMER_MAX) {
+                throw invalidItem(i, "quantity", "must be from 0 to " + SalePlan.PER_CUSTOMER_MAX);
+            }
+            if (quantities.put(item.id(), units) != null) {
+                throw invalidItem(i, "productId", "must not be in an earlier item");
+            }
+        }
+        quantities.values().removeIf(units -> units == 0);
+        if (quantities.isEmpty()) {
+            throw ProblemException.invalid("items", "must ask for at least one unit");
+        }
+        return quantities;
+    }
+
+    private static ProblemException invalidItem(int index, String field, String message) {
+        return ProblemException.invalid("items[" + index + "]." + field, message);
     }
 
     @Override

@@ -2,6 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import java.util.Map;
 import java.util.UUID;
 
 public interface SaleProblem {
@@ -24,6 +25,8 @@ public interface SaleProblem {
     Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The event is sold out");
     Problem ALREADY_ENTERED =
             new Problem("ALREADY_ENTERED", 409, "You have already entered this event");
+    Problem BELOW_MINIMUM =
+            new Problem("BELOW_MINIMUM", 409, "The event demands more bottles for an order");
     Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this event");
     Problem INVALID_TICKET =
             new Problem("INVALID_TICKET", 400, "The waiting-room ticket is invalid");
@@ -36,6 +39,14 @@ public interface SaleProblem {
     Problem CUSTOMER_OWES_PAYMENTS =
             new Problem("CUSTOMER_OWES_PAYMENTS", 409, "The customer has too many unpaid orders");
     Problem NOT_IN_QUEUE = new Problem("NOT_IN_QUEUE", 404, "You are not in the queue");
+
+    /// @param bottles the least that this customer has to order now
+    static ProblemException belowMinimum(int bottles) {
+        return new ProblemException(
+                BELOW_MINIMUM,
+                "Ask for at least %d bottles".formatted(bottles),
+                Map.of("minimumBottles", bottles));
+    }
 
     static ProblemException notFound(UUID id) {
         return new ProblemException(EVENT_NOT_FOUND, "There is no event with the id " + id);
