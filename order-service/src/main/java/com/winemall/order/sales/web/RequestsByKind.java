@@ -11,7 +11,7 @@ record RequestsByKind(ReleaseRequests releases, AllocationRequests allocations) 
     CustomerRequests of(Sale sale) {
         return switch (sale.kind()) {
             case RELEASE -> releases;
-            case ALLOCATION -> allocations;
+            case ALLOCATION, BALLOT -> allocations;
         };
     }
 }

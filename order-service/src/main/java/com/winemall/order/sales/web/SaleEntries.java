@@ -152,7 +152,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     public List<Decision> decide(UUID poolId, List<EnterSale> entries) {
         return switch (entries.getFirst().sale().kind()) {
             case RELEASE -> enterRelease(poolId, entries);
-            case ALLOCATION -> allocations.enter(entries);
+            case ALLOCATION, BALLOT -> allocations.enter(entries);
         };
     }
 
