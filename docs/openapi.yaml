@@ -246,6 +246,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       requestBody:
         content:
           application/json:
@@ -2272,6 +2278,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       responses:
         "200":
           content:
@@ -2402,6 +2414,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       - description: A repeated request with the same key has no second effect.
         in: header
         name: Idempotency-Key
@@ -2434,6 +2452,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -2530,6 +2554,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -9589,6 +9619,43 @@ components:
           - ACCESS
       required:
       - adultCheck
+    AllocationItem:
+      type: object
+      properties:
+        available:
+          type: integer
+          format: int32
+        calledOff:
+          type: string
+        leftover:
+          $ref: "#/components/schemas/Leftover"
+        price:
+          type: integer
+          format: int64
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        status:
+          type: string
+          enum:
+          - ALLOTTING
+          - SHORT
+          - SCHEDULED
+          - OPEN
+          - GRANTING
+          - KEPT
+          - RETURNING
+          - CLOSED
+        totals:
+          $ref: "#/components/schemas/AllocationTotals"
+      required:
+      - leftover
+      - productId
+      - quantity
+      - status
     AllocationTotals:
       type: object
       properties:
@@ -9637,10 +9704,17 @@ components:
         id:
           type: string
           format: uuid
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/AllocationItem"
         leftover:
           $ref: "#/components/schemas/Leftover"
         message:
           type: string
+        minimumBottles:
+          type: integer
+          format: int32
         name:
           type: string
         price:
@@ -9917,6 +9991,69 @@ components:
       - redis
       - sold
       - withdrawn
+    BallotForm:
+      type: object
+      properties:
+        drawAt:
+          type: string
+          format: date-time
+        entriesUntil:
+          type: string
+          format: date-time
+        listClosesAt:
+          type: string
+          format: date-time
+        usesBeacon:
+          type: boolean
+        winsMax:
+          type: integer
+          format: int32
+          maximum: 12
+          minimum: 1
+      required:
+      - drawAt
+      - entriesUntil
+    BallotView:
+      type: object
+      properties:
+        beacon:
+          $ref: "#/components/schemas/Round"
+        drawAt:
+          type: string
+          format: date-time
+        entries:
+          type: integer
+          format: int32
+        entriesUntil:
+          type: string
+          format: date-time
+        listClosedAt:
+          type: string
+          format: date-time
+        listClosesAt:
+          type: string
+          format: date-time
+        listHash:
+          type: string
+        stage:
+          type: string
+          enum:
+          - PLANNED
+          - ENTERING
+          - REVIEW
+          - LISTED
+          - AWAITING_BEACON
+          - DRAWING
+          - DRAWN
+        winsMax:
+          type: integer
+          format: int32
+      required:
+      - drawAt
+      - entries
+      - entriesUntil
+      - listClosesAt
+      - stage
     BankAccount:
       type: object
       properties:
@@ -10499,6 +10636,11 @@ components:
           - NO_QUANTITY
         name:
           type: string
+        quantities:
+          type: array
+          items:
+            type: integer
+            format: int32
         quantity:
           type: integer
           format: int32
@@ -11582,12 +11724,44 @@ components:
       - qrCode
       - secret
       - uri
+    EntryItem:
+      type: object
+      properties:
+        orderId:
+          type: string
+          format: uuid
+        place:
+          type: integer
+          format: int32
+        position:
+          type: integer
+          format: int64
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        won:
+          type: integer
+          format: int32
+      required:
+      - productId
+      - quantity
     EntryView:
       type: object
       properties:
+        acceptsFewer:
+          type: boolean
         drawAt:
           type: string
           format: date-time
+        excluded:
+          type: boolean
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/EntryItem"
         lotReceipt:
           type: string
         number:
@@ -11623,6 +11797,8 @@ components:
           - integer
           - "null"
           format: int32
+        ballot:
+          $ref: "#/components/schemas/BallotForm"
         endsAt:
           type: string
           format: date-time
@@ -11688,6 +11864,8 @@ components:
         available:
           type: integer
           format: int32
+        ballot:
+          $ref: "#/components/schemas/BallotView"
         calledOff:
           type: string
         endsAt:
@@ -11701,6 +11879,7 @@ components:
           enum:
           - RELEASE
           - ALLOCATION
+          - BALLOT
         lotteryHash:
           type: string
         missing:
@@ -12790,6 +12969,10 @@ components:
         granted:
           type: integer
           format: int32
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ShareView"
         name:
           type: string
         orders:
@@ -13487,6 +13670,10 @@ components:
       properties:
         acceptsFewer:
           type: boolean
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/WantedItem"
         quantity:
           type: integer
           format: int32
@@ -13499,6 +13686,8 @@ components:
           format: int32
           maximum: 1000000
           minimum: 0
+        ballot:
+          $ref: "#/components/schemas/BallotForm"
         endsAt:
           type: string
           format: date-time
@@ -13507,6 +13696,7 @@ components:
           enum:
           - RELEASE
           - ALLOCATION
+          - BALLOT
         leftover:
           $ref: "#/components/schemas/Leftover"
         message:
@@ -13982,12 +14172,16 @@ components:
       properties:
         email:
           type: string
+        quantities:
+          type: array
+          items:
+            type: integer
+            format: int32
         quantity:
           type: integer
           format: int32
       required:
       - email
-      - quantity
     NewShipment:
       type: object
       properties:
@@ -14502,8 +14696,15 @@ components:
         granted:
           type: integer
           format: int32
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnItem"
         message:
           type: string
+        minimumBottles:
+          type: integer
+          format: int32
         name:
           type: string
         orders:
@@ -14576,6 +14777,55 @@ components:
       - minimumSubtotal
       - used
       - validUntil
+    OwnItem:
+      type: object
+      properties:
+        calledOff:
+          type: string
+        declined:
+          type: boolean
+        given:
+          type: integer
+          format: int32
+        granted:
+          type: integer
+          format: int32
+        orders:
+          type: array
+          items:
+            $ref: "#/components/schemas/ShareOrder"
+        price:
+          type: integer
+          format: int64
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        status:
+          type: string
+          enum:
+          - OPEN
+          - GRANTING
+          - CLOSED
+        taken:
+          type: integer
+          format: int32
+        wished:
+          type: integer
+          format: int32
+      required:
+      - declined
+      - given
+      - granted
+      - orders
+      - price
+      - productId
+      - quantity
+      - status
+      - taken
+      - wished
     OwnTerm:
       type: object
       properties:
@@ -16689,6 +16939,31 @@ components:
       - id
       - memberId
       - to
+    Round:
+      type: object
+      properties:
+        chainHash:
+          type: string
+        genesisTime:
+          type: integer
+          format: int64
+        period:
+          type: integer
+          format: int32
+        publicKey:
+          type: string
+        round:
+          type: integer
+          format: int64
+        scheme:
+          type: string
+      required:
+      - chainHash
+      - genesisTime
+      - period
+      - publicKey
+      - round
+      - scheme
     Safeguards:
       type: object
       properties:
@@ -17125,6 +17400,38 @@ components:
       - orderId
       - paid
       - quantity
+    ShareView:
+      type: object
+      properties:
+        declined:
+          type: boolean
+        given:
+          type: integer
+          format: int32
+        granted:
+          type: integer
+          format: int32
+        orders:
+          type: array
+          items:
+            $ref: "#/components/schemas/ShareOrder"
+        quantity:
+          type: integer
+          format: int32
+        taken:
+          type: integer
+          format: int32
+        wished:
+          type: integer
+          format: int32
+      required:
+      - declined
+      - given
+      - granted
+      - orders
+      - quantity
+      - taken
+      - wished
     Shipment:
       type: object
       properties:
@@ -17797,6 +18104,11 @@ components:
           type: string
         name:
           type: string
+        quantities:
+          type: array
+          items:
+            type: integer
+            format: int32
         quantity:
           type: integer
           format: int32
@@ -18207,6 +18519,18 @@ components:
           minItems: 0
       required:
       - ids
+    WantedItem:
+      type: object
+      properties:
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+      required:
+      - productId
+      - quantity
     WayChoice:
       type: object
       properties:

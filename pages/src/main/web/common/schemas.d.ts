@@ -988,6 +988,16 @@ export interface components {
         AgeRule: {
             adultCheck: "OFF" | "ORDER" | "ACCESS";
         };
+        AllocationItem: {
+            available?: number;
+            calledOff?: string;
+            leftover: components["schemas"]["Leftover"];
+            price?: number;
+            productId: string;
+            quantity: number;
+            status: "ALLOTTING" | "SHORT" | "SCHEDULED" | "OPEN" | "GRANTING" | "KEPT" | "RETURNING" | "CLOSED";
+            totals?: components["schemas"]["AllocationTotals"];
+        };
         AllocationTotals: {
             customers: number;
             free: number;
@@ -1002,8 +1012,10 @@ export interface components {
             available?: number;
             endsAt: string;
             id: string;
+            items?: components["schemas"]["AllocationItem"][];
             leftover: components["schemas"]["Leftover"];
             message?: string;
+            minimumBottles?: number;
             name: string;
             price?: number;
             productId: string;
@@ -1080,6 +1092,24 @@ export interface components {
             redis: components["schemas"]["Side"];
             sold: number;
             withdrawn: number;
+        };
+        BallotForm: {
+            drawAt: string;
+            entriesUntil: string;
+            listClosesAt?: string;
+            usesBeacon?: boolean;
+            winsMax?: number;
+        };
+        BallotView: {
+            beacon?: components["schemas"]["Round"];
+            drawAt: string;
+            entries: number;
+            entriesUntil: string;
+            listClosedAt?: string;
+            listClosesAt: string;
+            listHash?: string;
+            stage: "PLANNED" | "ENTERING" | "REVIEW" | "LISTED" | "AWAITING_BEACON" | "DRAWING" | "DRAWN";
+            winsMax?: number;
         };
         BankAccount: {
             bank: string;
@@ -1241,6 +1271,7 @@ export interface components {
             email: string;
             fault?: "NO_ADDRESS" | "NO_MEMBER" | "NOT_CONFIRMED" | "REPEATED" | "NO_QUANTITY";
             name?: string;
+            quantities?: number[];
             quantity?: number;
             row: number;
         };
@@ -1574,8 +1605,19 @@ export interface components {
             secret: string;
             uri: string;
         };
+        EntryItem: {
+            orderId?: string;
+            place?: number;
+            position?: number;
+            productId: string;
+            quantity: number;
+            won?: number;
+        };
         EntryView: {
+            acceptsFewer?: boolean;
             drawAt?: string;
+            excluded?: boolean;
+            items?: components["schemas"]["EntryItem"][];
             lotReceipt?: string;
             number?: number;
             orderId?: string;
@@ -1587,6 +1629,7 @@ export interface components {
         };
         EventChange: {
             arrivalsPerSecond?: number | null;
+            ballot?: components["schemas"]["BallotForm"];
             endsAt?: string;
             message?: string | null;
             name?: string;
@@ -1604,10 +1647,11 @@ export interface components {
         EventView: {
             arrivalsPerSecond?: number;
             available?: number;
+            ballot?: components["schemas"]["BallotView"];
             calledOff?: string;
             endsAt: string;
             id: string;
-            kind?: "RELEASE" | "ALLOCATION";
+            kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
             lotteryHash?: string;
             missing?: number;
             name: string;
@@ -1916,6 +1960,7 @@ export interface components {
             email?: string;
             given: number;
             granted: number;
+            items?: components["schemas"]["ShareView"][];
             name?: string;
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
@@ -2117,12 +2162,14 @@ export interface components {
         };
         NewEntry: {
             acceptsFewer?: boolean;
+            items?: components["schemas"]["WantedItem"][];
             quantity?: number;
         };
         NewEvent: {
             arrivalsPerSecond?: number;
+            ballot?: components["schemas"]["BallotForm"];
             endsAt: string;
-            kind?: "RELEASE" | "ALLOCATION";
+            kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
             leftover?: components["schemas"]["Leftover"];
             message?: string;
             name: string;
@@ -2237,7 +2284,8 @@ export interface components {
         };
         NewShare: {
             email: string;
-            quantity: number;
+            quantities?: number[];
+            quantity?: number;
         };
         NewShipment: {
             carrier: string;
@@ -2380,7 +2428,9 @@ export interface components {
             eventId: string;
             given: number;
             granted: number;
+            items?: components["schemas"]["OwnItem"][];
             message?: string;
+            minimumBottles?: number;
             name: string;
             orders: components["schemas"]["ShareOrder"][];
             price: number;
@@ -2399,6 +2449,19 @@ export interface components {
             usedByOrder?: string;
             validFrom?: string;
             validUntil: string;
+        };
+        OwnItem: {
+            calledOff?: string;
+            declined: boolean;
+            given: number;
+            granted: number;
+            orders: components["schemas"]["ShareOrder"][];
+            price: number;
+            productId: string;
+            quantity: number;
+            status: "OPEN" | "GRANTING" | "CLOSED";
+            taken: number;
+            wished: number;
         };
         OwnTerm: {
             en: string;
@@ -3010,6 +3073,14 @@ export interface components {
             memberId: string;
             to: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
         };
+        Round: {
+            chainHash: string;
+            genesisTime: number;
+            period: number;
+            publicKey: string;
+            round: number;
+            scheme: string;
+        };
         Safeguards: {
             boughtBefore?: boolean;
             confirmedBefore?: string;
@@ -3133,6 +3204,15 @@ export interface components {
             orderId: string;
             paid: boolean;
             quantity: number;
+        };
+        ShareView: {
+            declined: boolean;
+            given: number;
+            granted: number;
+            orders: components["schemas"]["ShareOrder"][];
+            quantity: number;
+            taken: number;
+            wished: number;
         };
         Shipment: {
             carrier: string;
@@ -3341,6 +3421,7 @@ export interface components {
         SuggestedShare: {
             email: string;
             name: string;
+            quantities?: number[];
             quantity: number;
             spent: number;
         };
@@ -3461,6 +3542,10 @@ export interface components {
         };
         WantedEntries: {
             ids: string[];
+        };
+        WantedItem: {
+            productId: string;
+            quantity: number;
         };
         WayChoice: {
             confirmedAge?: number;
@@ -3749,6 +3834,9 @@ export interface operations {
     };
     allocationChoose: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -4990,6 +5078,9 @@ export interface operations {
     };
     listDownload: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5056,6 +5147,9 @@ export interface operations {
     };
     listGive: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             header?: {
                 "Idempotency-Key"?: string;
             };
@@ -5080,6 +5174,7 @@ export interface operations {
     listLog: {
         parameters: {
             query?: {
+                productId?: string;
                 page?: number;
                 size?: number;
                 after?: string | null;
@@ -5125,6 +5220,7 @@ export interface operations {
     listSuggest: {
         parameters: {
             query?: {
+                productId?: string;
                 months?: number;
                 perCustomer?: number;
             };
