@@ -69,6 +69,7 @@
     <checker-qual.version>4.4.0</checker-qual.version>
     <picocli.version>4.7.7</picocli.version>
     <stripe.version>33.3.0</stripe.version>
+    <jblst.version>0.3.17</jblst.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <altcha.version>1.3.0</altcha.version>
     <jsoup.version>1.23.1</jsoup.version>
@@ -369,6 +370,18 @@
         <groupId>com.stripe</groupId>
         <artifactId>stripe-java</artifactId>
         <version>${stripe.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tech.pegasys</groupId>
+        <artifactId>jblst</artifactId>
+        <version>${jblst.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Signing and verifying do not use it. -->
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>

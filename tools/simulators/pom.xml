@@ -10,7 +10,7 @@
 
   <artifactId>simulators</artifactId>
   <name>simulators</name>
-  <description>Simulators of Amazon SES, the factory and the payment provider</description>
+  <description>Simulators of Amazon SES, the factory, the payment provider and the beacon drand</description>
 
   <dependencies>
     <dependency>
@@ -24,6 +24,10 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tech.pegasys</groupId>
+      <artifactId>jblst</artifactId>
     </dependency>
     <dependency>
       <groupId>org.xerial</groupId>

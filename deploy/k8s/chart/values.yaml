@@ -15,6 +15,8 @@ image:
 settings:
   LOGGING_STRUCTURED_FORMAT_CONSOLE: ecs
   WINEMALL_AUDIT_SCHEDULE_INTERVAL: 15m
+  # Ballots are drawn with the public beacon drand, so order-service may connect to port 443.
+  WINEMALL_BEACON_ENABLED: "true"
 
 # The existing Secret with the shop's own secrets and those of its providers. Its keys are the names
 # of the variables, and each service gets only those that it needs.

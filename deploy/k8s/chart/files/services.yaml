@@ -46,6 +46,7 @@ order-service:
   providers:
     - WINEMALL_PAYMENTS_(PORTONE_STOREID|STRIPE_PUBLISHABLEKEY|[A-Z]+_URL)=.+
     - WINEMALL_ADDRESSSEARCH_(PROVIDER=JUSO|JUSOURL=.+)
+    - WINEMALL_BEACON_ENABLED=true
 
 coupon-service:
   port: 8084

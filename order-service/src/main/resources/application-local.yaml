@@ -5,6 +5,12 @@ winemall.payments:
   # The audit compares all payments of the last day.
   reconciliation.audit-window: 1d
 winemall.address-search.provider: SAMPLES
+# The simulator's chain has the times of drand's quicknet, and a key that is no secret.
+winemall.beacon:
+  relays: http://127.0.0.1:8093
+  chain:
+    hash: 7f0cd9617fb6f96a6ae4a31be9423b6745eaf151a5de1df2d72b76b323efd237
+    public-key: 91a8b727f3a9fdeb9f8bc45d2df8a79a4d67d3a4d38571a0c5a6ca1f1a637eacc4b7930848c4d83396f953bfec70aa0305da02a18882dd450d698b58d3250cd687b014720098fae294396546c5e5f5c0e62c47a6937661ae1e512ae2743d96a5
 winemall.fulfilment:
   pickup: true
   delivery: true

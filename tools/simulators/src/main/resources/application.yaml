@@ -71,3 +71,9 @@ notifications-to: http://127.0.0.1:8080/api/payments/notifications
 # The default is the local mall's, and no secret.
 notifications-secret: ${WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET:whsec_dGhlc2UgcGF5bWVudHMgYXJlIGZvciB0aGUgbG9jYWwgbWFsbCBvbmx5}
 notify-after: 3s
+
+---
+spring:
+  config.activate.on-profile: beacon
+  application.name: beacon
+server.port: ${beacon-port}

@@ -149,15 +149,16 @@ class ConnectionsTest {
                     PAYMENTS_STRIPE_PUBLISHABLEKEY=pk_test                                              | order-service        | [443]
                     PAYMENTS_PORTONE_STOREID=store                                                      | order-service        | [443]
                     ADDRESSSEARCH_PROVIDER=JUSO                                                         | order-service        | [443]
+                    BEACON_ENABLED=true                                                                 | order-service        | [443]
                     REPLENISHMENT_FACTORY_URL=https://a.example                                         | product-service      | [443]
                     """)
     void a_provider_opens_the_policy_of_its_service_only(
             String settings, String caller, String ports) {
-        var before = OWN_SERVERS.render();
+        var before = OWN_SERVERS.render("settings.WINEMALL_BEACON_ENABLED=false");
 
         var after =
                 checked(
-                        Stream.of(settings.split(" "))
+                        Stream.of(("BEACON_ENABLED=false " + settings).split(" "))
                                 .map(it -> "settings.WINEMALL_" + it)
                                 .toArray(String[]::new));
 

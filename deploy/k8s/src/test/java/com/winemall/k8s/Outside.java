@@ -82,13 +82,18 @@ final class Outside implements Check {
         if (has(workload, "SPRING_DATA_REDIS_.+_NODES")) {
             ports.add(ANNOUNCED_BY_REDIS);
         }
-        if (workload.isService() && callsCompany(workload)) {
+        if (workload.isService() && (callsCompany(workload) || callsBeacon(workload))) {
             ports.add(HTTPS);
         }
         if (workload.isService() && workload.module().equals("notification-service")) {
             ports.addAll(mailPorts(workload));
         }
         return ports;
+    }
+
+    private static boolean callsBeacon(Workload service) {
+        return service.module().equals("order-service")
+                && service.environment().getProperty("winemall.beacon.enabled", Boolean.class, true);
     }
 
     private static boolean callsCompany(Workload service) {

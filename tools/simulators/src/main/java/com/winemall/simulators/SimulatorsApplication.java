@@ -10,16 +10,18 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.DefaultApplicationArguments;
+import com.winemall.simulators.beacon.BeaconSimulator;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /// Runs the simulators that are given a port, in one process: `--mailbox-port=8025
-/// --factory-port=8090 --payments-port=8091`.
+/// --factory-port=8090 --payments-port=8091 --beacon-port=8093`.
 public final class SimulatorsApplication {
 
     private static final Map<String, Class<?>> SIMULATORS =
             Map.of(
                     "mailbox", SesSimulator.class,
                     "factory", FactorySimulator.class,
+                    "beacon", BeaconSimulator.class,
                     "payments", PaymentsSimulator.class);
 
     private SimulatorsApplication() {}
@@ -32,7 +34,7 @@ public final class SimulatorsApplication {
                         .toList();
         if (chosen.isEmpty()) {
             throw new IllegalArgumentException(
-                    "Needs one or more of --mailbox-port, --factory-port and --payments-port");
+                    "Needs one or more of --mailbox-port, --factory-port, --beacon-port and --payments-port");
         }
         try {
             chosen.forEach(name -> simulator(name).run(arguments));
@@ -42,7 +44,7 @@ public final class SimulatorsApplication {
         }
     }
 
-    /// @param name `mailbox`, `factory` or `payments`
+    /// @param name `mailbox`, `factory`, `beacon` or `payments`
     public static SpringApplicationBuilder simulator(String name) {
         return new SpringApplicationBuilder(Objects.requireNonNull(SIMULATORS.get(name), name))
                 .profiles(name)

@@ -18,6 +18,7 @@ public final class Parts {
     public static final int FACTORY_PORT = 8090;
     public static final int PAYMENTS_PORT = 8091;
     public static final int FAULT_PANEL_PORT = 8092;
+    public static final int BEACON_PORT = 8093;
 
     /// The name of the part on whose page the others can be killed.
     public static final String FAULT_PANEL = "faults";
@@ -37,7 +38,7 @@ public final class Parts {
     private static final int KAFKA_PORT = 19092;
     private static final int KAFKA_CONTROLLER_PORT = 19093;
 
-    /// The simulators of SES and the factory.
+    /// The simulators of SES, the factory and the beacon.
     private static final String SIMULATORS = "simulators";
 
     private static final String PAYMENTS = "payments";
@@ -70,7 +71,8 @@ public final class Parts {
                         redis(),
                         simulators(
                                 SIMULATORS,
-                                List.of(MAILBOX_PORT, FACTORY_PORT),
+                                List.of(MAILBOX_PORT, FACTORY_PORT, BEACON_PORT),
+                                "--beacon-port=" + BEACON_PORT,
                                 "--mailbox-port=" + MAILBOX_PORT,
                                 "--feedback-to=" + gateway + "/api/ses/notifications",
                                 "--factory-port=" + FACTORY_PORT,

@@ -1,0 +1,5 @@
+/// Simulates a relay of the public beacon drand.
+@NullMarked
+package com.winemall.simulators.beacon;
+
+import org.jspecify.annotations.NullMarked;
