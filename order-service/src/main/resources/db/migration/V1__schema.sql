@@ -14,7 +14,7 @@ create table customer_order (
     number               integer     not null default nextval('customer_order_number'),
     customer_id          uuid        not null,
     origin               text        not null default 'CHECKOUT', -- see OrderOrigin
-    sale_id              uuid,       -- the sale from whose allotment it draws
+    sale_id              uuid,       -- the offer from whose allotments it draws
     replaces             uuid,       -- the order whose bottles it sends again
     placed_at            timestamptz not null,
     placed_by            uuid,       -- the member of staff who placed it for its customer
@@ -42,7 +42,7 @@ create table customer_order (
     basis                jsonb,      -- the facts from which the bill is computed; see Basis
     kept_for_box         bigint      not null default 0, -- of a cancelled order, for the delivery of its box
     refunded             boolean     not null default false, -- in full, after it had left
-    units_kept           integer,    -- out of the stock; null until product-service has taken others back
+    units_kept           jsonb,      -- out of the stock, for each line; null until product-service has taken others back
 
     -- Its progress.
     status               text        not null,
@@ -142,28 +142,6 @@ end $$;
 
 create trigger customer_order_numbers before insert on customer_order
     for each statement execute function lock_order_numbers();
-
--- All that the SQL of sales may know about orders. The order of a wish that staff have granted draws
--- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has
--- ended, too, which clears due_at. written_off has the units that did not come back then, for
--- example because they broke. The sale must not offer them again.
-create view sale_order as
-select id, sale_id, customer_id, status, payment_due_at,
-       status = 'PENDING' as is_undecided,
-       status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING') as is_unpaid,
-       status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
-       status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') as is_ended,
-       status = 'CANCELLED' as is_cancelled,
-       status in ('NOTPAYED', 'PREPARING', 'READY')
-           or status = 'PENDING' and cancel_reason is null as is_cancellable,
-       status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') or due_at is not null as has_units,
-       case when status = 'CANCELLED' and due_at is null
-            then (select coalesce(sum((line ->> 'writtenOff')::integer), 0)::integer
-                  from jsonb_array_elements(lines) as line)
-            else 0 end as written_off,
-       units_kept
-from customer_order
-where sale_id is not null or origin = 'WISH';
 
 -- The money that staff have recorded for direct payments; see MoneyEntry.
 create view money_entry as
@@ -497,6 +475,35 @@ create table sale (
 create index sale_offer on sale (offer_id);
 create index sale_due on sale (least(due_at, cancellation_due_at))
     where least(due_at, cancellation_due_at) is not null;
+
+-- All that the SQL of sales may know about orders. The order of a wish that staff have granted draws
+-- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has
+-- ended, too, which clears due_at. written_off has the units that did not come back then, for
+-- example because they broke. The sale must not offer them again.
+--
+-- An order has a row for each line, whose sale_id is the item that it draws from. The join with sale
+-- lets a query for an item use the index of its offer. quantity is 0 if the line was taken out.
+create view sale_order as
+select id, item.sale_id, customer_order.sale_id as offer_id, customer_id, status, payment_due_at,
+       (line ->> 'quantity')::integer as quantity,
+       status = 'PENDING' as is_undecided,
+       status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING') as is_unpaid,
+       status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
+       status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') as is_ended,
+       status = 'CANCELLED' as is_cancelled,
+       status in ('NOTPAYED', 'PREPARING', 'READY')
+           or status = 'PENDING' and cancel_reason is null as is_cancellable,
+       status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') or due_at is not null as has_units,
+       case when status = 'CANCELLED' and due_at is null
+            then coalesce((line ->> 'writtenOff')::integer, 0)
+            else 0 end as written_off,
+       (units_kept ->> (line_number::integer - 1))::integer as units_kept
+from customer_order
+cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_number)
+left join (select id as sale_id, offer_id from sale) as item
+    on item.offer_id = customer_order.sale_id
+   and item.sale_id = coalesce((line ->> 'itemId')::uuid, customer_order.sale_id)
+where customer_order.sale_id is not null or origin = 'WISH';
 
 -- The list of an allocation. A customer who was taken off it keeps the row while it has orders.
 create table allocation_share (

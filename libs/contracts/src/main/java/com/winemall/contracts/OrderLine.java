@@ -1,15 +1,36 @@
 package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A quantity of one wine.
 ///
 /// @param unitPrice agreed with the customer, in minor units; absent for the list price
+/// @param itemId the item of an offer from whose allotment it draws; absent for the order's
+///   `saleId`
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record OrderLine(ProductId productId, int quantity, @Nullable Long unitPrice) {
+public record OrderLine(
+        ProductId productId, int quantity, @Nullable Long unitPrice, @Nullable SaleId itemId) {
+
+    public OrderLine(ProductId productId, int quantity, @Nullable Long unitPrice) {
+        this(productId, quantity, unitPrice, null);
+    }
 
     public OrderLine(ProductId productId, int quantity) {
         this(productId, quantity, null);
+    }
+
+    /// Returns the sale from whose allotment an order draws a wine, or null for the shelf.
+    ///
+    /// @param saleId of the order that has these lines
+    public static @Nullable SaleId saleOf(
+            ProductId wine, List<OrderLine> lines, @Nullable SaleId saleId) {
+        for (var line : lines) {
+            if (line.itemId != null && line.productId.equals(wine)) {
+                return line.itemId;
+            }
+        }
+        return saleId;
     }
 }

@@ -125,7 +125,7 @@ class OrderRepair implements Repair {
         private RestoreStock.Outcome previewStock(KnownOrder order, Set<OrderId> displaced) {
             var stock = participants.restoreStock(order, List.of(), true);
             for (var wine : stock.missing().stream().map(OrderLine::productId).toList()) {
-                for (var buyer : participants.buyers(wine, order.placed().saleId())) {
+                for (var buyer : participants.buyers(wine, order.sales().get(wine.value()))) {
                     if (stock.missing().stream().anyMatch(it -> it.productId().equals(wine))
                             && canGiveWay(participants.find(buyer).order(), order)) {
                         displaced.add(buyer);
@@ -287,7 +287,7 @@ class OrderRepair implements Repair {
                 order.lines().stream()
                         .map(it ->
                                 new OrderLine(
-                                        it.productId(), Math.max(1, it.quantity()), it.unitPrice()))
+                                        it.productId(), Math.max(1, it.quantity()), it.unitPrice(), it.itemId()))
                         .toList();
         return new OrderPlaced(
                 order.orderId(),
@@ -303,6 +303,6 @@ class OrderRepair implements Repair {
                 order.placedAt(),
                 order.delivery(),
                 order.zone(),
-                null);
+                order.won());
     }
 }

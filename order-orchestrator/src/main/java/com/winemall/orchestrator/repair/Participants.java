@@ -61,7 +61,7 @@ record Participants(ServiceClients clients, String authorization) {
                 new RestoreStock(
                         order.id(),
                         placed.customerId(),
-                        placed.saleId(),
+                        order.sales(),
                         order.unitsLeft(),
                         new LinkedHashSet<>(displaced));
         return stock().restore(command, isPreview);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Gives an order the units of all its lines, or of none. They come from the stock, or from the
-/// allotment of the order's sale.
+/// allotments of the items of the order's offer.
 final class Reservations {
 
     private final Instant now;
@@ -84,8 +84,9 @@ final class Reservations {
 
     /// @return the price of one unit
     private long take(ReserveStock command, Stock stock, int quantity) {
-        if (command.saleId() != null) {
-            return allotments.draw(command.saleId(), quantity);
+        var sale = command.saleOf(stock.productId());
+        if (sale != null) {
+            return allotments.draw(sale, quantity);
         }
         stock.hold(quantity);
         return command.lines().stream()
@@ -97,9 +98,8 @@ final class Reservations {
 
     /// Units that this order can have from the stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
-        return command.saleId() == null
-                ? stock(productId).unclaimed()
-                : allotments.left(command.saleId(), productId);
+        var sale = command.saleOf(productId);
+        return sale == null ? stock(productId).unclaimed() : allotments.left(sale, productId);
     }
 
     private void joinQueue(ReserveStock command, Map<ProductId, Integer> wanted) {
@@ -136,7 +136,7 @@ final class Reservations {
                 productId,
                 command.commandId(),
                 command.customerId(),
-                command.saleId(),
+                command.saleOf(productId),
                 quantity,
                 stock == null ? null : stock.title(),
                 unitPrice,

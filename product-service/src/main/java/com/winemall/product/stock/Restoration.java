@@ -11,6 +11,7 @@ import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import java.util.Map;
 
 /// Carries out one [RestoreStock]. The order was paid, so it gets its units ahead of the queue.
@@ -106,7 +107,7 @@ final class Restoration {
             note(missing, line, units - available(stock));
             return;
         }
-        SaleId sale = inAllotment(stock) >= units ? command.saleId() : null;
+        SaleId sale = inAllotment(stock) >= units ? saleOf(stock) : null;
         if (sale == null) {
             stock.holdForQueue(units);
         } else {
@@ -151,7 +152,12 @@ final class Restoration {
     }
 
     private int inAllotment(Stock stock) {
-        return command.saleId() == null ? 0 : allotments.left(command.saleId(), stock.productId());
+        var sale = saleOf(stock);
+        return sale == null ? 0 : allotments.left(sale, stock.productId());
+    }
+
+    private @Nullable SaleId saleOf(Stock stock) {
+        return command.sales().get(stock.productId().value());
     }
 
     private static void note(List<OrderLine> list, ReducedLine line, int units) {

@@ -7,7 +7,6 @@ import java.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -34,7 +33,7 @@ public class RestoreStockHandler {
         orders.add(command.orderId());
         var products =
                 command.lines().stream().map(ReducedLine::productId).collect(Collectors.toSet());
-        var sales = Stream.ofNullable(command.saleId()).collect(Collectors.toSet());
+        var sales = Set.copyOf(command.sales().values());
         return transaction.execute(status -> {
             var batch = stocks.load(products, orders, sales, clock.instant());
             var outcome = batch.handle(command);

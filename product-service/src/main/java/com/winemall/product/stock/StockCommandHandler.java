@@ -24,6 +24,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import java.util.stream.Stream;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Handles a poll of stock commands in one transaction.
@@ -78,8 +79,10 @@ public class StockCommandHandler {
                 case StockCommand ofOrder -> {
                     orders.add(ofOrder.orderId());
                     ofOrder.lines().stream().map(OrderLine::productId).forEach(products::add);
-                    if (ofOrder instanceof ReserveStock reserve && reserve.saleId() != null) {
-                        sales.add(reserve.saleId());
+                    if (ofOrder instanceof ReserveStock reserve) {
+                        reserve.lines().stream()
+                                .flatMap(it -> Stream.ofNullable(reserve.saleOf(it.productId())))
+                                .forEach(sales::add);
                     }
                 }
                 case EarmarkStock earmark -> {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The stock of a paid order is restored. The wine had three bottles.
@@ -90,7 +91,7 @@ class RestorationTest {
                 new RestoreStock(
                         ORDER,
                         new CustomerId(new UUID(2, 1)),
-                        null,
+                        Map.of(),
                         List.of(new ReducedLine(WINE, quantity, 0)),
                         Set.of(displaced));
         var outcome = new AtomicReference<RestoreStock.Outcome>();

@@ -261,7 +261,7 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
 
     /// Returns the units that the sale counts for an order.
     private int unitsOf(Order order) {
-        return order.unitsKept() == null ? orders.unitsOrdered(order) : order.unitsKept();
+        return order.unitsKept() == null ? orders.unitsOrdered(order) : order.unitsKept().getFirst();
     }
 
     static Draw.State state(Order order) {

@@ -7,6 +7,10 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import java.util.List;
+import com.winemall.contracts.SaleId;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// An order as order-service has it. Amounts are in minor units.
@@ -32,6 +36,18 @@ public record KnownOrder(
 
     public OrderId id() {
         return placed.orderId();
+    }
+
+    /// Returns the sales from whose allotments it draws, by the id of the wine.
+    public Map<UUID, SaleId> sales() {
+        Map<UUID, SaleId> sales = new HashMap<>();
+        for (var line : placed.lines()) {
+            var sale = OrderLine.saleOf(line.productId(), placed.lines(), placed.saleId());
+            if (sale != null) {
+                sales.put(line.productId().value(), sale);
+            }
+        }
+        return sales;
     }
 
     public List<OrderLine> writtenOff() {

@@ -6,19 +6,20 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.SaleId;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Makes the stock agree with a paid order, after one of the two has lost a transaction.
 ///
-/// @param saleId the sale whose allotment the order draws from
+/// @param sales from whose allotments the order draws, by the id of the wine; empty for the shelf
 /// @param lines what the order has
 /// @param displaced orders that give up their units of the wines that this order lacks. The caller
 ///   cancels them afterwards
 public record RestoreStock(
         OrderId orderId,
         CustomerId customerId,
-        @Nullable SaleId saleId,
+        Map<UUID, SaleId> sales,
         List<ReducedLine> lines,
         Set<OrderId> displaced) {
 

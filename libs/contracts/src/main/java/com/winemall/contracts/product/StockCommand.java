@@ -11,6 +11,7 @@ import com.winemall.contracts.WireName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
 
 /// A command of the saga about an order's stock. Each contains the lines, because it may arrive
@@ -45,6 +46,11 @@ public sealed interface StockCommand extends ProductCommand {
             implements StockCommand {
         public ReserveStock {
             lines = List.copyOf(lines);
+        }
+
+        /// Returns the sale from whose allotment this wine is drawn, or null for the shelf.
+        public @Nullable SaleId saleOf(ProductId wine) {
+            return OrderLine.saleOf(wine, lines, saleId);
         }
     }
 

@@ -35,9 +35,9 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
     }
 
     private LineItem priced(PricedLine line) {
+        var ordered = lines.stream().filter(it -> it.productId().equals(line.productId())).toList();
         var shownPrice =
-                lines.stream()
-                        .filter(it -> it.productId().equals(line.productId()))
+                ordered.stream()
                         .map(LineItem::shownPrice)
                         .filter(Objects::nonNull)
                         .findFirst()
@@ -52,7 +52,7 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                 0,
                 line.packSize(),
                 0,
-                null);
+                ordered.isEmpty() ? null : ordered.getFirst().itemId());
     }
 
     /// Returns this bill with another line for the same wine.

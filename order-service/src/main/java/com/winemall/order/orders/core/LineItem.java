@@ -49,6 +49,12 @@ public record LineItem(
         return new LineItem(productId, null, unitPrice, quantity, unitPrice, 0, 0, null, 0, null);
     }
 
+    /// Returns this line as one that draws from an item of an offer.
+    public LineItem from(SaleId item) {
+        return new LineItem(
+                productId, title, unitPrice, quantity, shownPrice, discount, writtenOff, packSize, goodwill, item);
+    }
+
     public Units units() {
         return new Units(quantity);
     }

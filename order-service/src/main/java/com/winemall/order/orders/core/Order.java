@@ -141,9 +141,10 @@ public final class Order {
 
     /// Is called when product-service has taken back all units that the order has given up.
     void countUnitsKept() {
-        int writtenOff = lines().stream().mapToInt(LineItem::writtenOff).sum();
         revision.edit(Change.INTERNAL).unitsKept =
-                writtenOff + (state.status.isEnded() ? 0 : units());
+                lines().stream()
+                        .map(it -> it.writtenOff() + (state.status.isEnded() ? 0 : it.quantity()))
+                        .toList();
     }
 
     void queue(int place, Instant askAgainAt) {
@@ -369,10 +370,21 @@ public final class Order {
         return lines().stream().anyMatch(line -> line.writtenOff() > 0);
     }
 
-    /// Returns the units that the order keeps out of the stock, with those that it has written off.
+    /// Returns the units that each line keeps out of the stock, with those that it has written off.
     /// This is null until product-service has settled a part of the order, and only falls.
-    public @Nullable Integer unitsKept() {
+    public @Nullable List<Integer> unitsKept() {
         return state.unitsKept;
+    }
+
+    /// Returns [#unitsKept()] of one of its lines.
+    public @Nullable Integer unitsKept(LineItem line) {
+        var kept = state.unitsKept;
+        return kept == null ? null : kept.get(lines().indexOf(bill().lineOf(line.productId())));
+    }
+
+    /// Returns the item of an offer from whose allotment a line draws, or null for the shelf.
+    public @Nullable SaleId itemOf(LineItem line) {
+        return line.itemId() == null ? saleId() : line.itemId();
     }
 
     /// Returns the lines without those that were cancelled or refunded completely.

@@ -38,7 +38,7 @@ final class OrderEvents {
                 order.id(),
                 1,
                 order.customerId(),
-                order.lines().stream().map(line -> line(line, isFree)).toList(),
+                order.lines().stream().map(line -> line(order, line, isFree)).toList(),
                 order.checkout().couponCode(),
                 order.whenOutOfStock(),
                 order.saleId(),
@@ -51,11 +51,12 @@ final class OrderEvents {
                 order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null);
     }
 
-    private static OrderLine line(LineItem line, boolean isFree) {
+    private static OrderLine line(Order order, LineItem line, boolean isFree) {
         return new OrderLine(
                 line.productId(),
                 line.quantity(),
-                line.unitPrice() == 0 && !isFree ? null : Long.valueOf(line.unitPrice()));
+                line.unitPrice() == 0 && !isFree ? null : Long.valueOf(line.unitPrice()),
+                Objects.equals(line.itemId(), order.saleId()) ? null : line.itemId());
     }
 
     /// Asks the saga to undo an order that has ended.

@@ -81,7 +81,7 @@ public final class OrderState {
     public boolean refunded;
 
     /// See [Order#unitsKept].
-    public @Nullable Integer unitsKept;
+    public @Nullable List<Integer> unitsKept;
 
     public Basis basis = Basis.NONE;
 

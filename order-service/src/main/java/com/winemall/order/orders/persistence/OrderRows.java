@@ -161,7 +161,7 @@ final class OrderRows {
                                     Order::deadlineCountsFrom),
                             column("kept_for_box", "bigint", Order::keptForBox),
                             column("refunded", "boolean", Order::isRefunded),
-                            column("units_kept", "integer", Order::unitsKept),
+                            column("units_kept", "jsonb", it -> json(it.unitsKept())),
                             column("pickup", "jsonb", it -> json(it.handover().pickup())),
                             column("received_at", "timestamptz", it -> it.handover().receivedAt()),
                             column("hold", "text", Order::storedHold),
@@ -228,7 +228,7 @@ final class OrderRows {
         state.boxId = convert(row.getObject("box_id", UUID.class), OrderId::new);
         state.packedAt = instantOrNull(row, "packed_at");
         state.refunded = row.getBoolean("refunded");
-        state.unitsKept = row.getObject("units_kept", Integer.class);
+        state.unitsKept = convert(row.getString("units_kept"), it -> List.of(JSON.readValue(it, Integer[].class)));
         state.contentsChangedAt = instantOrNull(row, "contents_changed_at");
         state.keptForBox = row.getLong("kept_for_box");
         state.basis = basis(row);

@@ -53,7 +53,7 @@ class OrderEntries implements OrderBatchListener {
         Map<UUID, Integer> kept = new HashMap<>();
         for (var order : orders) {
             if (order.saleId() != null) {
-                kept.put(order.id().value(), Objects.requireNonNull(order.unitsKept()));
+                kept.put(order.id().value(), Objects.requireNonNull(order.unitsKept()).getFirst());
             }
         }
         if (!kept.isEmpty()) {

@@ -17,7 +17,7 @@ class AllocationInvariants {
                 select log.allocation_id, log.customer_id, log.action,
                        coalesce(units_kept, log.quantity) as quantity
                 from allocation_log log
-                join sale_order on sale_order.id = log.order_id
+                join sale_order on sale_order.id = log.order_id and sale_id = log.allocation_id
                 where has_units and (:all or log.allocation_id = any(:ids::uuid[])))
             """;
 

@@ -40,7 +40,8 @@ class JdbcAllocations implements Allocations {
                    log.quantity as ordered, coalesce(units_kept, log.quantity) as quantity,
                    sale_order.written_off > 0 as has_written_off,
                    sale_order.status, sale_order.has_units
-            from allocation_log log join sale_order on sale_order.id = log.order_id
+            from allocation_log log
+            join sale_order on sale_order.id = log.order_id and sale_id = log.allocation_id
             where log.allocation_id = :id
             """;
 
@@ -181,7 +182,8 @@ class JdbcAllocations implements Allocations {
                                log.customer_id, log.quantity, log.order_id,
                                sale_order.status as order_status, log.staff
                         from allocation_log log
-                        left join sale_order on sale_order.id = log.order_id
+                        left join sale_order
+                            on sale_order.id = log.order_id and sale_id = log.allocation_id
                         where log.allocation_id = :id
                         order by log.number desc
                         offset :offset limit :size

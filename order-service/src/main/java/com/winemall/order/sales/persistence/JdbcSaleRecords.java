@@ -24,6 +24,7 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
             from sale_order
             where id in (select id from sale_order where sale_id = :id
                          union select order_id from wish where sale_id = :id)
+              and (sale_id = :id or sale_id is null)
             """;
 
     @Override
