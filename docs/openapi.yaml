@@ -11802,10 +11802,21 @@ components:
         endsAt:
           type: string
           format: date-time
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/NewEventItem"
+          maxItems: 12
+          minItems: 1
         message:
           type:
           - string
           - "null"
+        minimumBottles:
+          type:
+          - integer
+          - "null"
+          format: int32
         name:
           type: string
           maxLength: 200
@@ -11855,6 +11866,54 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/WayForm"
+    EventItem:
+      type: object
+      properties:
+        calledOff:
+          type: string
+        missing:
+          type: integer
+          format: int32
+        perCustomer:
+          type: integer
+          format: int32
+        price:
+          type: integer
+          format: int64
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        remaining:
+          type: integer
+          format: int64
+        status:
+          type: string
+          enum:
+          - SCHEDULED
+          - OPEN
+          - SOLD_OUT
+          - PAUSED
+          - CLOSED
+        tiers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Tier"
+        unpaid:
+          type: integer
+          format: int64
+        waiting:
+          type: integer
+          format: int64
+      required:
+      - perCustomer
+      - productId
+      - quantity
+      - remaining
+      - status
+      - waiting
     EventView:
       type: object
       properties:
@@ -11874,6 +11933,10 @@ components:
         id:
           type: string
           format: uuid
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/EventItem"
         kind:
           type: string
           enum:
@@ -11882,6 +11945,9 @@ components:
           - BALLOT
         lotteryHash:
           type: string
+        minimumBottles:
+          type: integer
+          format: int32
         missing:
           type: integer
           format: int32
@@ -12682,6 +12748,19 @@ components:
           minimum: 1
       required:
       - quantity
+    ItemTier:
+      type: object
+      properties:
+        perCustomer:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
     KeptWine:
       type: object
       properties:
@@ -13691,6 +13770,12 @@ components:
         endsAt:
           type: string
           format: date-time
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/NewEventItem"
+          maxItems: 12
+          minItems: 1
         kind:
           type: string
           enum:
@@ -13703,6 +13788,11 @@ components:
           type: string
           maxLength: 2000
           minLength: 0
+        minimumBottles:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 0
         name:
           type: string
           maxLength: 200
@@ -13749,9 +13839,37 @@ components:
       required:
       - endsAt
       - name
+      - startsAt
+    NewEventItem:
+      type: object
+      properties:
+        perCustomer:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          maximum: 1000000000000
+          minimum: 1
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        tiers:
+          type: array
+          items:
+            $ref: "#/components/schemas/ItemTier"
+          maxItems: 10
+          minItems: 0
+      required:
       - productId
       - quantity
-      - startsAt
     NewFulfilment:
       type: object
       properties:

@@ -1631,7 +1631,9 @@ export interface components {
             arrivalsPerSecond?: number | null;
             ballot?: components["schemas"]["BallotForm"];
             endsAt?: string;
+            items?: components["schemas"]["NewEventItem"][];
             message?: string | null;
+            minimumBottles?: number | null;
             name?: string;
             paymentWindow?: string | null;
             perCustomer?: number;
@@ -1644,6 +1646,19 @@ export interface components {
             waitingLine?: boolean;
             waysToPay?: components["schemas"]["WayForm"][] | null;
         };
+        EventItem: {
+            calledOff?: string;
+            missing?: number;
+            perCustomer: number;
+            price?: number;
+            productId: string;
+            quantity: number;
+            remaining: number;
+            status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
+            tiers?: components["schemas"]["Tier"][];
+            unpaid?: number;
+            waiting: number;
+        };
         EventView: {
             arrivalsPerSecond?: number;
             available?: number;
@@ -1651,8 +1666,10 @@ export interface components {
             calledOff?: string;
             endsAt: string;
             id: string;
+            items?: components["schemas"]["EventItem"][];
             kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
             lotteryHash?: string;
+            minimumBottles?: number;
             missing?: number;
             name: string;
             now: string;
@@ -1878,6 +1895,10 @@ export interface components {
         };
         IssueCoupons: {
             quantity: number;
+        };
+        ItemTier: {
+            perCustomer?: number;
+            quantity?: number;
         };
         KeptWine: {
             id: string;
@@ -2169,20 +2190,29 @@ export interface components {
             arrivalsPerSecond?: number;
             ballot?: components["schemas"]["BallotForm"];
             endsAt: string;
+            items?: components["schemas"]["NewEventItem"][];
             kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
             leftover?: components["schemas"]["Leftover"];
             message?: string;
+            minimumBottles?: number;
             name: string;
             paymentWindow?: string;
             perCustomer?: number;
             price?: number;
-            productId: string;
-            quantity: number;
+            productId?: string;
+            quantity?: number;
             safeguards?: components["schemas"]["Safeguards"];
             startsAt: string;
             tiers?: components["schemas"]["Tier"][];
             waitingLine?: boolean;
             waysToPay?: components["schemas"]["WayForm"][];
+        };
+        NewEventItem: {
+            perCustomer?: number;
+            price?: number;
+            productId: string;
+            quantity: number;
+            tiers?: components["schemas"]["ItemTier"][];
         };
         NewFulfilment: {
             address?: components["schemas"]["NewAddress"];

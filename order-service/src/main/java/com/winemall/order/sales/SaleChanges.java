@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import java.util.ArrayList;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The one way to change sales: locks a sale or some of its shares, lets a rule of the core decide,
@@ -92,27 +93,44 @@ public class SaleChanges implements DueRows {
         this.clock = clock;
     }
 
-    /// Stores a new sale, and asks product-service for its units.
+    /// Stores a new offer, and asks product-service for its units.
+    ///
+    /// @param plans one for each item
     @Transactional
-    public Sale schedule(SaleKind kind, SalePlan plan, Leftover leftover) {
-        var planned = Sale.planned(new SaleId(ids.next()), kind, plan, leftover, clock.instant());
-        log.atInfo()
-                .addKeyValue("saleId", planned.id())
-                .addKeyValue("kind", kind)
-                .addKeyValue("productId", plan.productId())
-                .addKeyValue("quantity", plan.quantity())
-                .addKeyValue("startsAt", plan.startsAt())
-                .log("sale scheduled");
-        return apply(planned, LockedSale::schedule);
+    public Offer schedule(SaleKind kind, List<SalePlan> plans, Function<SalePlan, Leftover> leftover) {
+        var offerId = new SaleId(ids.next());
+        List<Sale> items = new ArrayList<>();
+        for (var plan : plans) {
+            var id = items.isEmpty() ? offerId : new SaleId(ids.next());
+            var item = new Sale.Item(offerId, items.size());
+            items.add(Sale.planned(id, item, kind, plan, leftover.apply(plan), clock.instant()));
+            log.atInfo()
+                    .addKeyValue("saleId", id)
+                    .addKeyValue("kind", kind)
+                    .addKeyValue("productId", plan.productId())
+                    .addKeyValue("quantity", plan.quantity())
+                    .addKeyValue("startsAt", plan.startsAt())
+                    .log("sale scheduled");
+        }
+        return apply(new Offer(items), offer -> offer.items().forEach(LockedSale::schedule));
     }
 
-    /// @return empty if there is no such sale, or it was deleted
+    /// @return empty if there is no such offer, or it was deleted
+    @Transactional
+    public <R> Optional<R> changeOffer(SaleId id, Function<LockedOffer, R> rule) {
+        return lockUnlessDeleted(id).filter(it -> it.id().equals(id)).map(it -> decide(it, rule));
+    }
+
+    /// Locks the whole offer of an item.
+    ///
+    /// @return empty if there is no such item, or it was deleted
     @Transactional
     public <R> Optional<R> change(SaleId id, Function<LockedSale, R> rule) {
-        return sales.lock(Set.of(id)).stream()
-                .filter(it -> it.deletedAt() == null)
-                .findAny()
-                .map(it -> decide(it, rule));
+        return lockUnlessDeleted(id).map(it -> decide(it, offer -> rule.apply(offer.item(id))));
+    }
+
+    private Optional<Offer> lockUnlessDeleted(SaleId item) {
+        return sales.lock(Set.of(item)).stream().filter(it -> it.first().deletedAt() == null).findAny();
     }
 
     /// @return empty if there is no such sale, or it was deleted
@@ -131,6 +149,7 @@ public class SaleChanges implements DueRows {
                 .map(sale -> {
                     var shares = new LockedShares(sale, sales.holdingsOf(id, customers), context());
                     var result = rules.apply(shares);
+                    place(List.of(shares.effects()));
                     store(sale, shares.effects());
                     return result;
                 });
@@ -146,8 +165,9 @@ public class SaleChanges implements DueRows {
     }
 
     private void apply(AllotmentReply reply) {
-        var sale = lock(reply.saleId());
-        boolean isApplied = decide(sale, locked -> locked.allotment().apply(reply));
+        var offer = lock(reply.saleId());
+        var sale = offer.item(reply.saleId());
+        boolean isApplied = decide(offer, it -> it.item(sale.id()).allotment().apply(reply));
         log.atInfo()
                 .addKeyValue("saleId", sale.id())
                 .addKeyValue("reply", reply)
@@ -158,7 +178,7 @@ public class SaleChanges implements DueRows {
                 && reply instanceof AllotmentReply.AllotmentReturned returned
                 && returned.quantity() > 0
                 && returned.unitsOfHeir() != null) {
-            takeTransfer(lock(transferTo), returned.unitsOfHeir());
+            takeTransfer(transferTo, returned.unitsOfHeir());
         }
     }
 
@@ -166,10 +186,12 @@ public class SaleChanges implements DueRows {
     /// to it. If the release cannot grow, the units go back to the stock when it ends.
     ///
     /// @param granted all units that the release has ever got
-    private void takeTransfer(Sale release, int granted) {
+    private void takeTransfer(SaleId item, int granted) {
+        var offer = lock(item);
+        var release = offer.item(item);
         int units = granted - release.shrinkage().units();
         if (release.plan().quantity() < units
-                && decide(release, it -> it.planning().replan(release.plan().withQuantity(units)))
+                && decide(offer, it -> it.item(item).planning().replan(release.plan().withQuantity(units)))
                         .isPresent()) {
             log.atWarn()
                     .addKeyValue("saleId", release.id())
@@ -182,7 +204,7 @@ public class SaleChanges implements DueRows {
     /// This also works for a sale that was deleted.
     @Transactional
     public void repeatRequest(SaleId id) {
-        apply(lock(id), locked -> locked.allotment().repeatRequest());
+        apply(lock(id), offer -> offer.item(id).allotment().repeatRequest());
     }
 
     /// Locks a release before its pool is locked to be settled.
@@ -193,7 +215,7 @@ public class SaleChanges implements DueRows {
 
     @Transactional
     public void admissionsStored(SaleId release) {
-        apply(lock(release), locked -> locked.closing().admissionsStored());
+        apply(lock(release), offer -> offer.items().forEach(it -> it.closing().admissionsStored()));
     }
 
     @Override
@@ -210,18 +232,18 @@ public class SaleChanges implements DueRows {
 
     @Override
     public int handleDue(int max) {
-        var due = sales.lockDue(clock.instant(), max);
-        due.forEach(sale -> apply(sale, LockedSale::handleDue));
-        return due.size();
+        var due = sales.lockDue(clock.instant());
+        due.ifPresent(offer -> apply(offer, LockedOffer::handleDue));
+        return due.isPresent() ? 1 : 0;
     }
 
-    private Sale lock(SaleId id) {
-        return sales.lock(Set.of(id)).stream()
+    private Offer lock(SaleId item) {
+        return sales.lock(Set.of(item)).stream()
                 .findAny()
-                .orElseThrow(() -> new IllegalStateException("no sale " + id));
+                .orElseThrow(() -> new IllegalStateException("no sale " + item));
     }
 
-    private Sale apply(Sale before, Consumer<LockedSale> rule) {
+    private Offer apply(Offer before, Consumer<LockedOffer> rule) {
         return decide(
                 before,
                 locked -> {
@@ -230,18 +252,26 @@ public class SaleChanges implements DueRows {
                 });
     }
 
-    private <R> R decide(Sale before, Function<LockedSale, R> rule) {
-        var locked =
-                new LockedOffer(new Offer(List.of(before)), sales::recordsOf, context()).first();
+    /// The orders of all items are stored before the other effects, which may name them.
+    private <R> R decide(Offer before, Function<LockedOffer, R> rule) {
+        var locked = new LockedOffer(before, sales::recordsOf, context());
         var result = rule.apply(locked);
-        var after = locked.current();
+        var items = locked.items();
+        for (var item : items) {
+            storeRow(item.stored(), item.current());
+            item.allotment().promise().ifPresent(item.effects().commands()::add);
+        }
+        place(items.stream().map(LockedSale::effects).toList());
+        items.forEach(item -> store(item.current(), item.effects()));
+        return result;
+    }
+
+    private void storeRow(Sale before, Sale after) {
         if (!after.equals(before)) {
             sales.store(after);
         }
-        locked.allotment().promise().ifPresent(locked.effects().commands()::add);
-        store(after, locked.effects());
         if (!after.withoutDueTime().equals(before.withoutDueTime())) {
-            cache.announce(after.id());
+            cache.announce(before.item().offerId());
         }
         if (after.status() != before.status()) {
             log.atInfo()
@@ -250,7 +280,6 @@ public class SaleChanges implements DueRows {
                     .addKeyValue("to", after.status())
                     .log("sale status changed");
         }
-        return result;
     }
 
     private SaleContext context() {
@@ -265,10 +294,14 @@ public class SaleChanges implements DueRows {
                 calendar.closedDays());
     }
 
-    private void store(Sale sale, SaleEffects effects) {
-        if (!effects.placedOrders().isEmpty()) {
-            orders.place(effects.placedOrders());
+    private void place(List<SaleEffects> effects) {
+        var placed = effects.stream().flatMap(it -> it.placedOrders().stream()).toList();
+        if (!placed.isEmpty()) {
+            orders.place(placed);
         }
+    }
+
+    private void store(Sale sale, SaleEffects effects) {
         if (!effects.cancelledOrders().isEmpty()) {
             var why = new Order.Cancellation(CancelReason.OPERATOR, sale.cancellationMessage());
             orders.changeAll(

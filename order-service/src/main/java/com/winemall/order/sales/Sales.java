@@ -25,11 +25,11 @@ public interface Sales {
     /// that they name must be stored already.
     void store(SaleId id, SaleEffects effects);
 
-    /// Locks sales in the order of their ids. Unknown ids are left out.
-    List<Sale> lock(Set<SaleId> ids);
+    /// Locks the offers that have these items, in the order of their ids. Unknown ids are left out.
+    List<Offer> lock(Set<SaleId> items);
 
-    /// Locks sales that are due, skipping those that another transaction has locked.
-    List<Sale> lockDue(Instant now, int max);
+    /// Locks the offer whose item is due first, skipping those that another transaction has locked.
+    Optional<Offer> lockDue(Instant now);
 
     /// Locks the shares of these customers in the order of their ids, and keeps the sale from
     /// changing. Other shares can be locked at the same time.
@@ -44,6 +44,9 @@ public interface Sales {
     /// Also finds an offer that was deleted.
     Optional<Offer> findOffer(SaleId id);
 
+    /// Returns the offers of these items, each once and in the same order.
+    List<Offer> offersOf(List<Sale> items);
+
     SaleRecords recordsOf(SaleId id);
 
     /// Returns open allocations whose ends were not moved for all closed days up to this time.
@@ -52,13 +55,14 @@ public interface Sales {
     /// Returns the releases whose admissions are not all stored.
     List<Sale> withOpenPools();
 
-    /// Returns the releases that are planned or open.
+    /// Returns the items of releases and ballots that are planned or open.
     List<Sale> currentReleases();
 
     /// Returns the sales that end or were cancelled after this time, including deleted ones.
     List<Sale> lastingBeyond(Instant time);
 
-    /// Lists the sales of one kind that are not deleted, the newest first.
+    /// Lists the first items of the offers of one kind that are not deleted, the newest first.
+    /// Ballots are listed with the releases.
     ///
     /// @param after the id of the sale before the first one; null for the start
     List<Sale> page(SaleKind kind, @Nullable UUID after, long offset, int size);

@@ -2,6 +2,7 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.SaleId;
 import java.util.List;
+import java.util.Comparator;
 import java.util.function.Function;
 
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
@@ -27,6 +28,14 @@ public final class LockedOffer {
 
     public LockedSale item(SaleId id) {
         return items.stream().filter(it -> it.id.equals(id)).findAny().orElseThrow();
+    }
+
+    /// Takes the step of the item that is due first. Another instance may have just taken it.
+    public void handleDue() {
+        items.stream()
+                .filter(it -> !it.nextStepAt().isAfter(it.now))
+                .min(Comparator.comparing(LockedSale::nextStepAt))
+                .ifPresent(LockedSale::handleDue);
     }
 
     public Offer current() {

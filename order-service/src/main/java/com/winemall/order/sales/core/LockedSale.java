@@ -129,6 +129,11 @@ public final class LockedSale {
         }
     }
 
+    Instant nextStepAt() {
+        var stepAt = cancellation == null ? null : cancellation.dueAt();
+        return earlier(dueAt == null ? Instant.MAX : dueAt, stepAt == null ? Instant.MAX : stepAt);
+    }
+
     /// Takes the step that is due first, or repeats a request that was not answered. A step of the
     /// cancellation gets a transaction of its own, because it locks orders, and other transactions
     /// lock orders before pools.
@@ -191,6 +196,11 @@ public final class LockedSale {
 
     static Instant earlier(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
+    }
+
+    /// Returns the sale as it was before this transaction.
+    public Sale stored() {
+        return stored;
     }
 
     public Sale current() {

@@ -4,6 +4,8 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.Optional;
 
 /// The wines that are sold together, on one page and in one order. Each is a [Sale] of its own, and
@@ -18,6 +20,13 @@ public record Offer(List<Sale> items) {
         items = items.stream().sorted(Comparator.comparingInt(it -> it.item().position())).toList();
     }
 
+    /// Groups items into their offers, in the order in which these first occur.
+    public static List<Offer> of(List<Sale> items) {
+        var offers = new LinkedHashMap<SaleId, List<Sale>>();
+        items.forEach(it -> offers.computeIfAbsent(it.item().offerId(), _ -> new ArrayList<>()).add(it));
+        return offers.values().stream().map(Offer::new).toList();
+    }
+
     public SaleId id() {
         return first().id();
     }
@@ -29,5 +38,9 @@ public record Offer(List<Sale> items) {
 
     public Optional<Sale> item(ProductId wine) {
         return items.stream().filter(it -> it.plan().productId().equals(wine)).findAny();
+    }
+
+    public Sale item(SaleId id) {
+        return items.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
     }
 }

@@ -100,6 +100,11 @@ public record SalePlan(
         return with(quantity, price, other.endsAt, other.paymentWindow, other.waysToPay);
     }
 
+    /// Returns the plan of another item of the same offer.
+    public SalePlan forWine(ProductId wine, int units, @Nullable Long unitPrice, int limit, List<Tier> ownTiers) {
+        return new SalePlan(name, wine, units, unitPrice, startsAt, endsAt, limit, waitingLine, arrivalsPerSecond, ownTiers, paymentWindow, safeguards, message, waysToPay, minimumBottles, ballot);
+    }
+
     public SalePlan withQuantity(int units) {
         return with(units, price, endsAt, paymentWindow, waysToPay);
     }

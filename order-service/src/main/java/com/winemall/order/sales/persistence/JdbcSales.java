@@ -184,38 +184,49 @@ class JdbcSales implements Sales {
         wishes.storeDecided(effects.wishes());
     }
 
+    /// The first row stands for its offer, so the others are locked only after it. The second
+    /// statement also sees an item that was added while the first one waited.
     @Override
-    public List<Sale> lock(Set<SaleId> ids) {
-        return excludingShares(
-                jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update")
-                        .param("ids", texts(ids, SaleId::value))
-                        .query(JdbcSales::sale)
-                        .list());
+    public List<Offer> lock(Set<SaleId> items) {
+        lockRows("id", items);
+        return excludingShares(Offer.of(lockRows("offer_id", items)));
+    }
+
+    private List<Sale> lockRows(String column, Set<SaleId> items) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where %s in (select offer_id from sale where id = any(:ids::uuid[]))
+                                order by id for no key update
+                                """
+                                        .formatted(column))
+                .param("ids", texts(items, SaleId::value))
+                .query(JdbcSales::sale)
+                .list();
     }
 
     @Override
-    public List<Sale> lockDue(Instant now, int max) {
-        var due =
-                jdbc.sql(
-                                SELECT
-                                        + """
-                                        where least(due_at, cancellation_due_at) <= :now
-                                        order by least(due_at, cancellation_due_at)
-                                        limit :max
-                                        for no key update skip locked
-                                        """)
-                        .param("now", utc(now))
-                        .param("max", max)
-                        .query(JdbcSales::sale)
-                        .list();
-        return excludingShares(due);
+    public Optional<Offer> lockDue(Instant now) {
+        return jdbc.sql(
+                        """
+                        select offer.id from sale item join sale offer on offer.id = item.offer_id
+                        where least(item.due_at, item.cancellation_due_at) <= :now
+                        order by least(item.due_at, item.cancellation_due_at)
+                        limit 1
+                        for no key update of offer skip locked
+                        """)
+                .param("now", utc(now))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .optional()
+                .map(id -> excludingShares(Offer.of(lockRows("offer_id", Set.of(id)))).getFirst());
     }
 
     /// Waits for the customers who are changing their shares of these sales, and keeps further ones
     /// waiting. An advisory lock does this, because its queue is fair: a row that is locked `for
     /// share` again and again would keep staff and the timer out for ever.
-    private List<Sale> excludingShares(List<Sale> locked) {
+    private List<Offer> excludingShares(List<Offer> locked) {
         locked.stream()
+                .map(Offer::first)
                 .filter(sale -> !sale.isRelease())
                 .forEach(sale -> lockList("pg_advisory_xact_lock", sale.id()));
         return locked;
@@ -260,6 +271,21 @@ class JdbcSales implements Sales {
     }
 
     @Override
+    public List<Offer> offersOf(List<Sale> items) {
+        var ids = items.stream().map(it -> it.item().offerId()).distinct().toList();
+        return Offer.of(
+                jdbc.sql(
+                                SELECT
+                                        + """
+                                        where offer_id = any(:ids::uuid[])
+                                        order by array_position(:ids::uuid[], offer_id)
+                                        """)
+                        .param("ids", texts(ids, SaleId::value))
+                        .query(JdbcSales::sale)
+                        .list());
+    }
+
+    @Override
     public SaleRecords recordsOf(SaleId id) {
         return new JdbcSaleRecords(id, jdbc, allocations, wishes);
     }
@@ -290,7 +316,7 @@ class JdbcSales implements Sales {
         return jdbc.sql(
                         SELECT
                                 + """
-                                where kind = 'RELEASE' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
+                                where kind <> 'ALLOCATION' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
                                 """)
                 .query(JdbcSales::sale)
                 .list();
@@ -309,7 +335,8 @@ class JdbcSales implements Sales {
         return jdbc.sql(
                         SELECT
                                 + """
-                                where kind = :kind and deleted_at is null
+                                where (kind = 'ALLOCATION') = (:kind = 'ALLOCATION')
+                                  and id = offer_id and deleted_at is null
                                   and (:after::uuid is null or id < :after::uuid)
                                 order by id desc
                                 offset :offset limit :size
@@ -324,7 +351,12 @@ class JdbcSales implements Sales {
 
     @Override
     public long count(SaleKind kind) {
-        return jdbc.sql("select count(*) from sale where kind = :kind and deleted_at is null")
+        return jdbc.sql(
+                        """
+                        select count(*) from sale
+                        where (kind = 'ALLOCATION') = (:kind = 'ALLOCATION')
+                          and id = offer_id and deleted_at is null
+                        """)
                 .param("kind", kind.name())
                 .query(Long.class)
                 .single();

@@ -9,6 +9,8 @@ import com.winemall.order.sales.core.SalePlan;
 import com.winemall.starter.web.ProblemException;
 import java.util.UUID;
 import com.winemall.order.sales.core.Offer;
+import com.winemall.contracts.ProductId;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Finds the sales that requests name. Each method throws a [ProblemException] if there is none.
@@ -40,9 +42,33 @@ public class KnownSales {
 
     /// Reads the sale from the database, so that it agrees with its list and its orders.
     Sale stored(UUID id) {
-        return sales.find(new SaleId(id))
-                .filter(sale -> sale.deletedAt() == null)
+        return storedOffer(id).first();
+    }
+
+    /// Reads the offer from the database.
+    public Offer storedOffer(UUID id) {
+        return sales.findOffer(new SaleId(id))
+                .filter(offer -> offer.first().deletedAt() == null)
                 .orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    /// Reads an item from the database.
+    ///
+    /// @param productId null for the first item
+    public Sale item(UUID id, @Nullable UUID productId) {
+        return itemOf(storedOffer(id), productId);
+    }
+
+    /// @param productId null for the first item
+    public static Sale itemOf(Offer offer, @Nullable UUID productId) {
+        if (productId == null) {
+            return offer.first();
+        }
+        return offer.item(new ProductId(productId))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                SaleProblem.EVENT_NOT_FOUND,
+                                "The event does not sell the wine " + productId));
     }
 
     public Sale allocation(UUID id) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import com.winemall.order.sales.core.Offer;
 import org.jspecify.annotations.Nullable;
 
 /// The body of `POST /api/events`.
@@ -32,9 +33,11 @@ record NewSale(
                 @Size(max = 200)
                 @Pattern(regexp = "\\P{Cc}*", message = "must have no control characters")
                 String name,
-        @NotNull UUID productId,
-        @NotNull @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
+        @Nullable UUID productId,
+        @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
         @Nullable @Min(1) @Max(NewSale.PRICE_MAX) Long price,
+        @Nullable @Size(min = 1, max = Offer.ITEMS_MAX) List<@Valid @NotNull ItemForm> items,
+        @Nullable @Min(0) @Max(NewSale.MINIMUM_MAX) Integer minimumBottles,
         @NotNull Instant startsAt,
         @NotNull Instant endsAt,
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
@@ -51,10 +54,19 @@ record NewSale(
 
     static final long PRICE_MAX = 1_000_000_000_000L;
     static final int ARRIVALS_MAX = 1_000_000;
+    static final int MINIMUM_MAX = 999;
     static final int TIERS_MAX = 10;
 
     private static final Duration PAYMENT_WINDOW_MAX = Duration.ofDays(30);
     private static final Duration AHEAD_MAX = Duration.ofDays(3_660);
+
+    /// @throws ProblemException if a plan is invalid, or two have the same wine
+    static List<SalePlan> requireValid(SaleKind kind, List<SalePlan> plans, Instant now) {
+        if (plans.stream().map(SalePlan::productId).distinct().count() < plans.size()) {
+            throw ProblemException.invalid("items", "must name each wine once");
+        }
+        return plans.stream().map(it -> requireValid(kind, it, now)).toList();
+    }
 
     /// @throws ProblemException if times or tiers are invalid, or are too far from now
     static SalePlan requireValid(SaleKind kind, SalePlan plan, Instant now) {
@@ -158,11 +170,26 @@ record NewSale(
         }
     }
 
-    SalePlan plan() {
+    /// Returns the plan of each item.
+    List<SalePlan> plans() {
+        if (items == null) {
+            if (productId == null || quantity == null) {
+                throw ProblemException.invalid(productId == null ? "productId" : "quantity", "must not be null");
+            }
+            return List.of(plan(productId, quantity));
+        }
+        if (productId != null || quantity != null || price != null) {
+            throw ProblemException.invalid("items", "replace productId, quantity and price");
+        }
+        var shared = plan(items.getFirst().productId(), items.getFirst().quantity());
+        return items.stream().map(it -> it.planIn(shared)).toList();
+    }
+
+    private SalePlan plan(UUID wine, int units) {
         return new SalePlan(
                 name,
-                new ProductId(productId),
-                quantity,
+                new ProductId(wine),
+                units,
                 price,
                 startsAt,
                 endsAt,
@@ -174,7 +201,7 @@ record NewSale(
                 Objects.requireNonNullElse(safeguards, Safeguards.NONE),
                 message,
                 waysToPay == null ? List.of() : WayForm.offered("waysToPay", waysToPay),
-                0,
+                Objects.requireNonNullElse(minimumBottles, 0),
                 null);
     }
 }

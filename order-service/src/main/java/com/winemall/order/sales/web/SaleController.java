@@ -44,6 +44,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import com.winemall.order.sales.core.Offer;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag(name = "Event")
@@ -89,7 +90,7 @@ class SaleController {
     ResponseEntity<?> create(
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewSale body) {
         var kind = Objects.requireNonNullElse(body.kind(), SaleKind.RELEASE);
-        var plan = NewSale.requireValid(kind, body.plan(), clock.instant());
+        var plans = NewSale.requireValid(kind, body.plans(), clock.instant());
         if (kind != SaleKind.ALLOCATION && body.leftover() != null) {
             throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
         }
@@ -100,8 +101,8 @@ class SaleController {
                         request,
                         body,
                         () -> {
-                            known.requireValid(leftover, plan, "leftover.");
-                            return created(changes.schedule(kind, plan, leftover));
+                            plans.forEach(it -> known.requireValid(leftover, it, "leftover."));
+                            return created(changes.schedule(kind, plans, _ -> leftover));
                         });
         // A repeated request also waits, because its stored answer was created before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
@@ -109,10 +110,10 @@ class SaleController {
                 running.awaitUnits(
                         new SaleId(UUID.fromString(location.substring(LOCATION.length()))));
         // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
-        return sale.isRelease() && sale.missing() == 0 ? answer : created(sale);
+        return sale.isRelease() && sale.missing() == 0 ? answer : created(known.storedOffer(sale.id().value()));
     }
 
-    private ResponseEntity<SaleView> created(Sale sale) {
+    private ResponseEntity<SaleView> created(Offer sale) {
         return ResponseEntity.created(URI.create(LOCATION + sale.id())).body(views.of(sale));
     }
 
@@ -121,9 +122,9 @@ class SaleController {
     @GetMapping
     PageOf<SaleView> list(@Valid Paging paging) {
         var content =
-                views.of(
+                views.ofOffers(sales.offersOf(
                         sales.page(
-                                SaleKind.RELEASE, paging.after(), paging.offset(), paging.size()));
+                                SaleKind.RELEASE, paging.after(), paging.offset(), paging.size())));
         return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE));
     }
 
@@ -131,7 +132,7 @@ class SaleController {
     @SecurityRequirements
     @GetMapping("/{id}")
     SaleView one(@PathVariable UUID id) {
-        return views.of(known.get(id));
+        return views.of(known.offer(id));
     }
 
     @Operation(summary = "Change a sale event")
@@ -204,7 +205,8 @@ class SaleController {
     }
 
     private SaleView view(UUID id, Optional<Outcome> result) {
-        return views.of(views.done(id, result));
+        views.done(id, result);
+        return views.of(known.storedOffer(id));
     }
 
     /// @param quantity the units that the sale loses

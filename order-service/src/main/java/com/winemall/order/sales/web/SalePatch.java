@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import com.winemall.order.sales.core.Offer;
 import org.jspecify.annotations.Nullable;
 
 /// The body of `PATCH /api/events/{id}`.
@@ -43,6 +44,8 @@ record SalePatch(
         @Nullable UUID productId,
         @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
         @Nullable Optional<@Min(1) @Max(NewSale.PRICE_MAX) Long> price,
+        @Nullable @Size(min = 1, max = Offer.ITEMS_MAX) List<@Valid @NotNull ItemForm> items,
+        @Nullable Optional<@Min(0) @Max(NewSale.MINIMUM_MAX) Integer> minimumBottles,
         @Nullable Instant startsAt,
         @Nullable Instant endsAt,
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
@@ -76,7 +79,7 @@ record SalePatch(
                 waysToPay == null
                         ? plan.waysToPay()
                         : WayForm.offered("waysToPay", waysToPay.orElse(List.of())),
-                plan.minimumBottles(),
+                minimumBottles == null ? plan.minimumBottles() : minimumBottles.orElse(0),
                 plan.ballot());
     }
 }

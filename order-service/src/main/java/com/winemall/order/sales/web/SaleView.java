@@ -13,6 +13,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.IntSupplier;
+import java.util.List;
+import java.util.Collections;
+import java.util.Comparator;
+import com.winemall.order.sales.core.Tier;
+import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
 
 /// A sale as the HTTP API shows it.
@@ -45,12 +50,61 @@ record SaleView(
         @Nullable Long unpaid,
         @Nullable String lotteryHash,
         @Nullable BallotView ballot,
-        Instant now) {
+        Instant now,
+        @Nullable List<Item> items) {
 
     /// Returns null if the sale has no safeguards, so that the field is left out.
     @JsonProperty
     @Nullable Safeguards safeguards() {
         return plan.safeguards().equals(Safeguards.NONE) ? null : plan.safeguards();
+    }
+
+    @JsonProperty
+    @Nullable Integer minimumBottles() {
+        return plan.minimumBottles() == 0 ? null : plan.minimumBottles();
+    }
+
+    /// One wine of the offer. Its fields mean the same as those of [SaleView].
+    @Schema(name = "EventItem")
+    record Item(
+            ProductId productId,
+            int quantity,
+            @Nullable Long price,
+            int perCustomer,
+            @Nullable List<Tier> tiers,
+            long remaining,
+            long waiting,
+            @Nullable Long unpaid,
+            Status status,
+            @Nullable Integer missing,
+            @Nullable String calledOff) {}
+
+    private Item asItem() {
+        var tiers = plan.tiers().isEmpty() ? null : plan.tiers();
+        return new Item(plan.productId(), plan.quantity(), plan.price(), plan.perCustomer(), tiers, remaining, waiting, unpaid, status, missing, calledOff);
+    }
+
+    /// Joins the views of the items. The offer has the status of the item that is most open.
+    static SaleView ofOffer(List<SaleView> items) {
+        var order = List.of(Status.PAUSED, Status.OPEN, Status.SOLD_OUT, Status.SCHEDULED, Status.CLOSED);
+        var leading = Collections.min(items, Comparator.comparing(it -> order.indexOf(it.status)));
+        var first = items.getFirst();
+        return new SaleView(
+                first.id,
+                first.kind,
+                first.plan,
+                leading.status,
+                leading.reason,
+                first.available,
+                first.missing,
+                items.stream().allMatch(it -> it.calledOff != null) ? first.calledOff : null,
+                first.remaining,
+                first.waiting,
+                first.unpaid,
+                first.lotteryHash,
+                first.ballot,
+                first.now,
+                items.stream().map(SaleView::asItem).toList());
     }
 
     enum Status {
@@ -111,7 +165,8 @@ record SaleView(
                 null,
                 lotteryHash,
                 null,
-                now);
+                now,
+                null);
     }
 
     static SaleView ofOpenRelease(
@@ -134,7 +189,8 @@ record SaleView(
                 pool.held(),
                 lotteryHash,
                 null,
-                now);
+                now,
+                null);
     }
 
     /// Redis learns that a release has shrunk only a moment after the commit.

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import com.winemall.order.sales.core.Offer;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /// Turns sales, and the outcomes of commands to them, into answers.
@@ -48,6 +50,22 @@ public class SaleViews {
         this.clock = clock;
     }
 
+    SaleView of(Offer offer) {
+        return SaleView.ofOffer(of(offer.items()));
+    }
+
+    /// Reads all pools at once.
+    List<SaleView> ofOffers(List<Offer> offers) {
+        var items =
+                of(offers.stream().flatMap(it -> it.items().stream()).toList()).stream()
+                        .collect(Collectors.toMap(SaleView::id, it -> it));
+        return offers.stream()
+                .map(offer -> offer.items().stream().map(Sale::id).map(items::get).toList())
+                .map(SaleView::ofOffer)
+                .toList();
+    }
+
+    /// Shows one item as if it were sold alone.
     SaleView of(Sale sale) {
         return of(List.of(sale)).getFirst();
     }
@@ -71,7 +89,7 @@ public class SaleViews {
             return SaleView.ofAllocation(
                     sale, () -> allocations.unitsInOrders(sale.id()), window, now);
         }
-        var lotteryHash = lotteries.hashOf(sale.id().value());
+        var lotteryHash = lotteries.hashOf(sale.item().offerId().value());
         return pool == null
                 ? SaleView.ofRelease(sale, lotteryHash, window, now)
                 : SaleView.ofOpenRelease(sale, pool, lotteryHash, window, now);

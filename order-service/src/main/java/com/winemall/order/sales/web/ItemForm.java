@@ -1,0 +1,56 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.Tier;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// One wine of an offer in a request.
+///
+/// @param price absent for the list price
+/// @param perCustomer absent for the offer's
+/// @param tiers one for each tier of the offer; absent for the numbers that those have
+@Schema(name = "NewEventItem")
+record ItemForm(
+        @NotNull UUID productId,
+        @NotNull @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
+        @Nullable @Min(1) @Max(NewSale.PRICE_MAX) Long price,
+        @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
+        @Nullable @Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull ItemTier> tiers) {
+
+    /// @param offer has the terms that the items share, and their defaults
+    SalePlan planIn(SalePlan offer) {
+        var own = new ArrayList<>(offer.tiers());
+        if (tiers != null) {
+            if (tiers.size() != own.size()) {
+                throw ProblemException.invalid("items", "must have as many tiers as the event");
+            }
+            for (int i = 0; i < own.size(); i++) {
+                own.set(i, tiers.get(i).in(own.get(i)));
+            }
+        }
+        int limit = Objects.requireNonNullElse(perCustomer, offer.perCustomer());
+        return offer.forWine(new ProductId(productId), quantity, price, limit, own);
+    }
+
+    /// The numbers of a [Tier] for one wine.
+    record ItemTier(
+            @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
+            @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer) {
+
+        Tier in(Tier shared) {
+            return new Tier(shared.grade(), shared.opensAt(), quantity, perCustomer, shared.groupId());
+        }
+    }
+}
