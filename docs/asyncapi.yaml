@@ -102,6 +102,8 @@ channels:
         $ref: "#/components/messages/AllocationEnding"
       AllocationWithdrawn:
         $ref: "#/components/messages/AllocationWithdrawn"
+      BallotLost:
+        $ref: "#/components/messages/BallotLost"
       WishNotGranted:
         $ref: "#/components/messages/WishNotGranted"
     bindings:
@@ -141,7 +143,7 @@ channels:
   order.replies:
     address: order.replies
     summary: Replies to order-service.
-    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkTaken, AllotmentTaken, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended), productId (ShortageChanged). From product-service to order-service."
+    description: "Key: saleId (StockEarmarked, StockAllotted, AllotmentReduced, EarmarkTaken, AllotmentTaken, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended, WinnerTold), productId (ShortageChanged). From product-service, notification-service to order-service."
     messages:
       StockEarmarked:
         $ref: "#/components/messages/StockEarmarked"
@@ -163,6 +165,8 @@ channels:
         $ref: "#/components/messages/HoldNotExtended"
       ShortageChanged:
         $ref: "#/components/messages/ShortageChanged"
+      WinnerTold:
+        $ref: "#/components/messages/WinnerTold"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -499,6 +503,26 @@ operations:
     summary: Replies to the commands.
     tags:
       - name: product-service
+    messages:
+      - $ref: "#/channels/order.replies/messages/StockEarmarked"
+      - $ref: "#/channels/order.replies/messages/StockAllotted"
+      - $ref: "#/channels/order.replies/messages/AllotmentReduced"
+      - $ref: "#/channels/order.replies/messages/EarmarkTaken"
+      - $ref: "#/channels/order.replies/messages/AllotmentTaken"
+      - $ref: "#/channels/order.replies/messages/AllotmentRejected"
+      - $ref: "#/channels/order.replies/messages/AllotmentReturned"
+      - $ref: "#/channels/order.replies/messages/HoldExtended"
+      - $ref: "#/channels/order.replies/messages/HoldNotExtended"
+      - $ref: "#/channels/order.replies/messages/ShortageChanged"
+  notification-service.send.order.replies:
+    action: send
+    channel:
+      $ref: "#/channels/order.replies"
+    summary: Starts the time to pay of a ballot's winner.
+    tags:
+      - name: notification-service
+    messages:
+      - $ref: "#/channels/order.replies/messages/WinnerTold"
   order-service.receive.order.replies:
     action: receive
     channel:
@@ -763,6 +787,9 @@ components:
           zone:
             type: string
             description: "of the shop, such as Asia/Seoul: a window of an hour or more does not end in its night"
+          won:
+            type: boolean
+            description: "true if the order was won in a ballot, and otherwise absent"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -795,6 +822,7 @@ components:
                   cost: 3000
               freeFrom: 50000
             zone: Asia/Seoul
+            won: true
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -3043,6 +3071,69 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
+    BallotLost:
+      name: BallotLost
+      description: The customer's lot has won nothing in the draw of a ballot.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotLost
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - until
+          - excluded
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: "0: each customer is told once"
+          eventName:
+            type: string
+          until:
+            type: string
+            format: date-time
+            description: bottles that winners do not pay for go to the next lots until then
+          excluded:
+            type: boolean
+            description: "whether staff have excluded the entry, so that it can win nothing later"
+          at:
+            type: string
+            format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 0
+            eventName: "12월 배정"
+            until: "2026-01-02T03:30:00Z"
+            excluded: false
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
     WishNotGranted:
       name: WishNotGranted
       description: An allocation has ended without a unit for the customer's wish.
@@ -3204,6 +3295,9 @@ components:
             allOf:
               - $ref: "#/components/schemas/SaleId"
             description: the release or allocation that the order comes from; absent for the shelf
+          won:
+            type: boolean
+            description: "true if the order was won in a ballot, and otherwise absent"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3279,6 +3373,7 @@ components:
             paymentDueAt: "2026-01-02T03:30:00Z"
             couponMinimum: 300000
             saleId: "0199a0b0-0000-7000-8000-000000000005"
+            won: true
     OrderAwaitingStock:
       name: OrderAwaitingStock
       description: The order is queued for stock. Sent again when its position changes.
@@ -3949,6 +4044,43 @@ components:
             version: 2
             orders:
               - "0199a0b0-0000-7000-8000-000000000001"
+    WinnerTold:
+      name: WinnerTold
+      description: "The mail to the winner of a ballot was sent, or never will be. The time to pay starts then."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: WinnerTold
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - commandId
+          - orderId
+          - at
+        properties:
+          commandId:
+            $ref: "#/components/schemas/CommandId"
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/told"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            at: "2026-01-02T03:04:05.006007Z"
     ReserveStock:
       name: ReserveStock
       description: "Reserve all lines of the order, or none."

@@ -70,6 +70,7 @@ create table mail (
     subject      text,
     message_id   text,
     sent_count   integer     not null default 0,
+    awaited      boolean     not null default false, -- order-service waits to hear that it has left
     sent_at      timestamptz,
     -- When the first attempt was due.
     asked_at     timestamptz not null,
@@ -119,6 +120,8 @@ create table mail_resend (
     constraint mail_resend_pk primary key (id),
     constraint mail_resend_of_mail foreign key (mail_id) references mail (id)
 );
+
+create index mail_awaited on mail (id) where awaited;
 
 create index mail_resend_mail on mail_resend (mail_id);
 

@@ -49,6 +49,7 @@ create table customer_order (
     reason               text,
     position             integer,    -- in the queue for stock
     payment_due_at       timestamptz,
+    told_at              timestamptz, -- when the winner of a ballot was mailed
     direct_payment       jsonb,      -- if it is paid at pick-up or by transfer; see DirectPayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     deadline_counts_from timestamptz, -- closed days from then on have yet to move its deadline

@@ -45,6 +45,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
+import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
@@ -1400,7 +1401,34 @@ class NotificationServiceIT {
         return new CustomerRegistered(customer, 1, address, name, locale, Instant.now(), CONFIRMED);
     }
 
+    @Test
+    void order_service_hears_when_the_mail_to_a_winner_has_left() {
+        try (var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
+            OUTCOMES.send(completed(order, true));
+            await().until(() ->
+                    jdbc.sql("select count(*) from mail where cause = ? and awaited")
+                                    .param(order.toString())
+                                    .query(Integer.class)
+                                    .single()
+                            == 1);
+            var addressKnown = Instant.now();
+
+            USERS.send(
+                    new CustomerRegistered(
+                            customer, 1, address, "Kim", "en", addressKnown, CONFIRMED));
+
+            var told = (WinnerTold) replies.await(it -> it.key().equals(order.toString()));
+            assertThat(told.at()).isAfter(addressKnown);
+            assertThat(SES.mailsTo(address))
+                    .anyMatch(it -> it.subject().contains("a winner of the ballot"));
+        }
+    }
+
     private OrderCompleted completed(OrderId id) {
+        return completed(id, null);
+    }
+
+    private OrderCompleted completed(OrderId id, Boolean won) {
         return new OrderCompleted(
                 id,
                 2,
@@ -1414,7 +1442,7 @@ class NotificationServiceIT {
                 DUE,
                 null,
                 null,
-                null);
+                won);
     }
 
     private OrderCanceled canceled(

@@ -31,6 +31,7 @@ import com.winemall.contracts.order.PurchaseVat;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
+import com.winemall.contracts.order.QueueEvent.BallotLost;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
@@ -82,6 +83,7 @@ import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;
@@ -200,7 +202,7 @@ final class Samples {
                         AT,
                         new DeliveryRate("Mainland", List.of(new DeliveryPrice(6, 3_000)), 50_000L),
                         "Asia/Seoul",
-                        null));
+                        true));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -567,6 +569,10 @@ final class Samples {
                 Topics.ORDER_REPLIES,
                 new ShortageChanged(
                         new CommandId(MARGAUX + "/shortage/2"), MARGAUX, 2, List.of(ORDER)));
+        add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
+        add(
+                Topics.ORDER_QUEUES,
+                new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));
@@ -836,7 +842,7 @@ final class Samples {
                         LATER,
                         300_000L,
                         EVENT,
-                        null));
+                        true));
         add(
                 Topics.ORDER_EVENTS,
                 "repriced",

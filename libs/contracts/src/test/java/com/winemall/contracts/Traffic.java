@@ -21,10 +21,14 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.RequestReplenishment;
 import com.winemall.contracts.product.StockCommand;
+import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.CouponReply;
+import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
+import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
@@ -134,7 +138,16 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                     on(
                             Topics.ORDER_REPLIES,
                             "Replies to order-service.",
-                            sends("product-service", "Replies to the commands.", OrderReply.class),
+                            sends(
+                                    "product-service",
+                                    "Replies to the commands.",
+                                    AllotmentReply.class,
+                                    ExtensionReply.class,
+                                    ShortageChanged.class),
+                            sends(
+                                    "notification-service",
+                                    "Starts the time to pay of a ballot's winner.",
+                                    WinnerTold.class),
                             receives(
                                     "order-service",
                                     "Opens the event or reports the missing stock, and settles the allotment at the end. Extends payment deadlines.",

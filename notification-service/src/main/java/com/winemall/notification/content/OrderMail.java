@@ -20,6 +20,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// @param queued whether the order had to wait for stock
     /// @param timeToPay the time that was left when the mail was written; absent if the customer
     ///   has just ordered
+    /// @param won true if the order was won in a ballot, and otherwise absent
     record OrderAccepted(
             OrderId orderId,
             List<Line> lines,
@@ -29,7 +30,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             Amount total,
             Instant paymentDueAt,
             boolean queued,
-            @Nullable Duration timeToPay)
+            @Nullable Duration timeToPay,
+            @Nullable Boolean won)
             implements OrderMail {
 
         public OrderAccepted {
@@ -55,7 +57,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
                             total,
                             paymentDueAt,
                             queued,
-                            left)
+                            left,
+                            won)
                     : this;
         }
 

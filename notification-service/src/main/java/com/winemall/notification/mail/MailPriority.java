@@ -12,7 +12,7 @@ public enum MailPriority {
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
     UNCONFIRMED(2),
-    /// Announcements, and the invitations to a group.
+    /// Announcements, the invitations to a group, and the news that a lot has not won.
     ANNOUNCEMENT(3),
     /// The customer has had [#SHARE_PER_HOUR] mails within the last hour.
     BEYOND_SHARE(4);
@@ -31,7 +31,9 @@ public enum MailPriority {
     }
 
     static MailPriority of(MailKind kind) {
-        if (kind == MailKind.ANNOUNCEMENT || kind == MailKind.ACCOUNT_INVITATION) {
+        if (kind == MailKind.ANNOUNCEMENT
+                || kind == MailKind.ACCOUNT_INVITATION
+                || kind == MailKind.BALLOT_LOST) {
             return ANNOUNCEMENT;
         }
         return kind == MailKind.RELEASE_REMINDER ? RELEASE_REMINDER : ORDINARY;

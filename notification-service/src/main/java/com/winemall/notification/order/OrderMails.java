@@ -310,7 +310,8 @@ final class OrderMails {
                 new Amount(completed.total()),
                 completed.paymentDueAt(),
                 completed.servedFromQueue(),
-                null);
+                null,
+                completed.won());
     }
 
     private static OrderMail.OrderPaid.Contract contract(Purchase purchase) {

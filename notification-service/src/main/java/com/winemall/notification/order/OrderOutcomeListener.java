@@ -41,6 +41,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     private final OrderWebhooks webhooks;
     private final Mails mails;
+    private final WinnersMails winners;
     private final MailQueries queries;
     private final RestockNotices notices;
     private final MailSettings settings;
@@ -50,6 +51,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     OrderOutcomeListener(
             OrderWebhooks webhooks,
             Mails mails,
+            WinnersMails winners,
             MailQueries queries,
             RestockNotices notices,
             MailSettings settings,
@@ -59,6 +61,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         super(Topics.ORDER_OUTCOMES, "mail", retention);
         this.webhooks = webhooks;
         this.mails = mails;
+        this.winners = winners;
         this.queries = queries;
         this.notices = notices;
         this.shop = shop;
@@ -113,6 +116,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
             }
         }
         var written = mails.write(wanted);
+        winners.watch(wanted.stream().filter(it -> written.contains(it.id())).toList());
         outOfStock.keySet().retainAll(written);
         accepted.keySet().retainAll(written);
         // The order of these calls avoids a deadlock: restocks also lock products before
@@ -122,12 +126,13 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         mails.settle(settled);
     }
 
-    /// A winner with only minutes to pay is on the page, and is asked to pay only after walking
-    /// away. All other mails are due at once.
+    /// A winner of a release with only minutes to pay is on the page, and is asked to pay only
+    /// after walking away. All other mails are due at once.
     private Mail.@Nullable Schedule scheduleOf(OrderOutcome outcome) {
         var now = clock.instant();
         return outcome instanceof OrderCompleted it
                         && it.saleId() != null
+                        && it.won() == null
                         && !QuietHours.isLong(Duration.between(now, it.paymentDueAt()))
                 ? Mail.Schedule.afterCheckout(now, it.paymentDueAt())
                 : null;

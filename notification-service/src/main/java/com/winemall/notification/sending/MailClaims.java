@@ -48,7 +48,7 @@ class MailClaims {
             and case later.kind
                     when 'EVENT_CALLED_OFF'
                     then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
-                                          'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED')
+                                          'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED', 'BALLOT_LOST')
                     when 'QUEUE_CLOSED'
                     then earlier.kind = 'QUEUE_JOINED'
                          and (later.cause = earlier.cause or later.facts ->> 'forCoupon' = 'true')

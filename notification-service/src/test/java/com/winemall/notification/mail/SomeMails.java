@@ -49,6 +49,7 @@ public final class SomeMails {
                     new Amount(2_862_000),
                     DUE,
                     false,
+                    null,
                     null);
 
     public static final CustomerId CUSTOMER =

@@ -122,6 +122,7 @@ class OrderMailsTest {
                                 new Amount(170_000),
                                 NOW,
                                 false,
+                                null,
                                 null));
     }
 
@@ -197,6 +198,7 @@ class OrderMailsTest {
                                 new Amount(180_000),
                                 NOW,
                                 true,
+                                null,
                                 null));
     }
 

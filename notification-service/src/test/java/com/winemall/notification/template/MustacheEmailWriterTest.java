@@ -233,6 +233,7 @@ class MustacheEmailWriterTest {
                         new Amount(5_000),
                         DUE,
                         false,
+                        null,
                         null);
 
         var email = write(facts, JANE);
@@ -320,6 +321,7 @@ class MustacheEmailWriterTest {
                         ACCEPTED.subtotal(),
                         DUE,
                         true,
+                        null,
                         null);
 
         assertThat(write(served, JANE).text())
@@ -342,6 +344,7 @@ class MustacheEmailWriterTest {
         var refusals =
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),
+                        new OfferMail.BallotLost("Spring", "/events/1", Instant.EPOCH, false, null),
                         new OfferMail.WishNotGranted("Spring", null));
 
         for (MailContent offer : offers) {
@@ -436,6 +439,7 @@ class MustacheEmailWriterTest {
                         ACCEPTED.total(),
                         DUE,
                         true,
+                        null,
                         null);
 
         assertThat(write(facts, HANEUL).subject()).contains("고객님의 순서가 되었습니다");
@@ -629,6 +633,7 @@ class MustacheEmailWriterTest {
                         total,
                         DUE,
                         false,
+                        null,
                         null);
         var contract =
                 new OrderMail.OrderPaid.Contract(
@@ -891,6 +896,7 @@ class MustacheEmailWriterTest {
                         new Amount(1),
                         DUE,
                         false,
+                        null,
                         null);
 
         var email = write(facts, mallory);

@@ -1,6 +1,7 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.reply.ExtensionReply;
+import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.order.orders.core.OrderBatch;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Applies product-service's replies to requests for more time.
+/// Applies product-service's replies to requests for more time, and the reports that start the time
+/// to pay of a ballot's winners.
 @Component
 public class ExtensionReplyHandler {
 
@@ -23,6 +25,13 @@ public class ExtensionReplyHandler {
     public void handle(List<ExtensionReply> replies) {
         var ids = replies.stream().map(ExtensionReply::orderId).collect(Collectors.toSet());
         batches.changeAll(ids, batch -> replies.forEach(reply -> apply(batch, reply)));
+    }
+
+    public void told(List<WinnerTold> reports) {
+        var ids = reports.stream().map(WinnerTold::orderId).collect(Collectors.toSet());
+        batches.changeAll(
+                ids,
+                batch -> reports.forEach(it -> batch.get(it.orderId()).deadlines().told(it.at())));
     }
 
     private static void apply(OrderBatch batch, ExtensionReply reply) {

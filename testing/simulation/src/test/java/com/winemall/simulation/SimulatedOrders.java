@@ -137,6 +137,14 @@ final class SimulatedOrders implements SimulatedService {
     @Override
     public Following handle(Message message) {
         return switch (message) {
+            // The mail to a winner leaves at once.
+            case OrderOutcome.OrderCompleted win when win.won() != null ->
+                    change(
+                            win.orderId(),
+                            it -> {
+                                it.apply(win);
+                                it.deadlines().told(now());
+                            });
             case OrderOutcome outcome -> change(outcome.orderId(), it -> it.apply(outcome));
             case ExtensionReply reply ->
                     change(reply.orderId(), it -> it.extension().answered(reply));

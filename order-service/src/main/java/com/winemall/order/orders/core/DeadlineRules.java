@@ -16,6 +16,47 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(90);
 
+    /// A mail that is stuck for longer no longer keeps the bottles from the next lot.
+    private static final Duration MAIL_DELAY_MAX = Duration.ofDays(3);
+
+    /// Notes when the winner of a ballot was mailed. Only the first report counts.
+    public void told(Instant at) {
+        if (order.toldAt() == null) {
+            order.setToldAt(at);
+            skipClosedDays();
+            followMail();
+        }
+    }
+
+    /// Gives the winner of a ballot the whole time to pay from the mail on, or from now if the mail
+    /// has not been sent yet.
+    ///
+    /// @return whether the deadline moves, which it does when product-service has replied
+    boolean followMail() {
+        if (order.origin() != OrderOrigin.BALLOT
+                || order.status() != OrderStatus.NOTPAYED
+                || order.directPayment() != null) {
+            return false;
+        }
+        var window =
+                Objects.requireNonNullElse(
+                        order.reservationWindow(), batch.settings.timesToPay().reservationWindow());
+        var from =
+                Collections.min(
+                        List.of(
+                                Objects.requireNonNullElse(order.toldAt(), batch.now),
+                                order.placedAt().plus(MAIL_DELAY_MAX)));
+        var end = QuietHours.deadline(from, window, batch.settings.law().zone());
+        var later = QuietHours.isLong(window) ? batch.closedDays().postpone(end, from) : end;
+        boolean moves =
+                later.isAfter(batch.now)
+                        && later.isAfter(Objects.requireNonNull(order.paymentDueAt()));
+        if (moves) {
+            new ExtensionRules(order, batch).grantAtLeast(later);
+        }
+        return moves;
+    }
+
     /// Moves the deadline by the closed days that it has not been moved for yet. A time to pay of
     /// less than an hour stays as it is, because it is for a customer who is at the screen.
     ///

@@ -175,7 +175,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
                     throw new IllegalStateException(
                             order.id() + " has not missed its payment deadline");
                 }
-                if (deadlines().skipClosedDays()) {
+                if (deadlines().skipClosedDays() || deadlines().followMail()) {
                     // The order ends then, unless product-service has extended its hold.
                     order.setDueAt(batch.askAgainAt());
                 } else {

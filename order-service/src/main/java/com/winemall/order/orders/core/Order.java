@@ -135,6 +135,15 @@ public final class Order {
         revision.edit(Change.INTERNAL).sagaVersion = outcomeVersion;
     }
 
+    /// Returns when the winner of a ballot was mailed; null before that, and for other orders.
+    public @Nullable Instant toldAt() {
+        return state.toldAt;
+    }
+
+    void setToldAt(Instant at) {
+        revision.edit(Change.INTERNAL).toldAt = at;
+    }
+
     void setDueAt(@Nullable Instant next) {
         revision.edit(Change.INTERNAL).dueAt = next;
     }

@@ -30,6 +30,7 @@ public final class OrderState {
     public @Nullable Integer position;
 
     public @Nullable Instant paymentDueAt;
+    public @Nullable Instant toldAt;
 
     /// This is null unless the customer has chosen to pay at pick-up or by transfer.
     public @Nullable DirectPayment directPayment;

@@ -108,6 +108,7 @@ final class OrderRows {
                                     "jsonb",
                                     it -> json(it.conditions().delivery())),
                             column("total", "bigint", Order::total),
+                            column("told_at", "timestamptz", Order::toldAt),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
                             column("direct_payment", "jsonb", it -> json(it.directPayment())),
                             column("money_balance", "bigint", Order::moneyBalance),
@@ -208,6 +209,7 @@ final class OrderRows {
         state.reason = convert(row.getString("reason"), CancelReason::valueOf);
         state.conditions = conditions(row);
         state.position = row.getObject("position", Integer.class);
+        state.toldAt = instantOrNull(row, "told_at");
         state.paymentDueAt = instantOrNull(row, "payment_due_at");
         state.directPayment =
                 convert(

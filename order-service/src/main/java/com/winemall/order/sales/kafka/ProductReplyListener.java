@@ -6,6 +6,7 @@ import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.ShortageChanged;
+import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.order.orders.ExtensionReplyHandler;
 import com.winemall.order.orders.ShortageHandler;
 import com.winemall.order.sales.SaleChanges;
@@ -17,7 +18,8 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Reads product-service's replies about allotments. The same topic also has its replies about more
-/// time to pay and its reports of short orders, which are passed on to the module of orders.
+/// time to pay and the reports of short orders and of winners' mails, which are passed on to the
+/// module of orders.
 @Component
 class ProductReplyListener implements PollListener<OrderReply> {
 
@@ -49,10 +51,12 @@ class ProductReplyListener implements PollListener<OrderReply> {
         List<AllotmentReply> ofSales = new ArrayList<>();
         List<ExtensionReply> ofOrders = new ArrayList<>();
         List<ShortageChanged> reports = new ArrayList<>();
+        List<WinnerTold> winners = new ArrayList<>();
         for (var received : poll) {
             switch (received.message()) {
                 case AllotmentReply ofSale -> ofSales.add(ofSale);
                 case ShortageChanged report -> reports.add(report);
+                case WinnerTold told -> winners.add(told);
                 case ExtensionReply ofOrder -> ofOrders.add(ofOrder);
             }
         }
@@ -65,6 +69,9 @@ class ProductReplyListener implements PollListener<OrderReply> {
         }
         if (!ofOrders.isEmpty()) {
             extensions.handle(ofOrders);
+        }
+        if (!winners.isEmpty()) {
+            extensions.told(winners);
         }
         return List.of();
     }

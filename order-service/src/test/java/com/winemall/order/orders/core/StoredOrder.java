@@ -194,6 +194,25 @@ public final class StoredOrder {
                         NOON));
     }
 
+    /// Its customer has ten minutes to pay.
+    static StoredOrder aWinOfABallot() {
+        var terms =
+                new Placement.Terms(
+                        OrderOrigin.BALLOT,
+                        WhenOutOfStock.CANCEL,
+                        new SaleId(new UUID(0, 5)),
+                        Duration.ofMinutes(10),
+                        0);
+        return new StoredOrder(
+                Order.ofSale(
+                        ID,
+                        CUSTOMER,
+                        List.of(LineItem.ordered(ALMAVIVA, 2, null)),
+                        terms,
+                        TIMES,
+                        NOON));
+    }
+
     StoredOrder copy() {
         var copy = new StoredOrder(order);
         copy.now = now;

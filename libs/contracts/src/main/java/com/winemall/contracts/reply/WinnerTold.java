@@ -1,0 +1,16 @@
+package com.winemall.contracts.reply;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WireName;
+import java.time.Instant;
+
+/// The mail to the winner of a ballot was sent, or never will be. The time to pay starts then.
+@WireName("WinnerTold")
+public record WinnerTold(CommandId commandId, OrderId orderId, Instant at) implements OrderReply {
+
+    @Override
+    public String key() {
+        return orderId.toString();
+    }
+}
