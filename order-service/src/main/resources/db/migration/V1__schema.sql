@@ -401,7 +401,8 @@ create table sale (
     payment_window_seconds bigint,     -- for customers who may be away; null for the shop's
     ways_to_pay            jsonb,      -- null for the shop's ways
     leftover               text        not null default 'SALE',
-    transfer_to            uuid        references sale (id), -- the release that gets the rest
+    transfer_offer         uuid        references sale (id), -- the release that gets the rest
+    transfer_to            uuid        references sale (id), -- its item of the same wine
 
     -- The wines of one offer have a row each, and the first row gives the offer its id.
     offer_id               uuid        not null references sale (id),

@@ -19,6 +19,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.LockedOffer;
+import java.util.List;
+import java.util.Map;
+import java.util.HashMap;
+import com.winemall.contracts.ProductId;
 import org.springframework.stereotype.Component;
 
 /// Carries out an operator's commands to a sale, and waits a few seconds for product-service where
@@ -55,61 +61,56 @@ public class RunSaleHandler {
     /// commit.
     ///
     /// @return the sale after the answer, or after the timeout
-    public Sale awaitUnits(SaleId id) {
+    public Offer awaitUnits(SaleId id) {
         return await(id, sale -> !sale.awaitsUnits(), STOCK_TIMEOUT);
     }
 
-    /// Changes the plan of a sale.
+    /// Changes the plan of an offer. A change that asks for more units is applied again once they
+    /// have arrived. An offer that is over refuses each change because of its status, even one that
+    /// is invalid, too.
     ///
-    /// @param change makes the new plan from the locked sale; if it throws, nothing changes
-    public Optional<Outcome> replan(SaleId id, Function<Sale, SalePlan> change) {
-        return command(id, "sale changed", replanning(change))
-                .map(outcome ->
-                        outcome instanceof Outcome.Done(var sale)
-                                ? onceAnswered(sale, change)
-                                : outcome);
+    /// @param change makes the plans of all items from the locked offer; if it throws, nothing
+    ///   changes
+    /// @param leftover of an item that gets a new wine
+    public Optional<Outcome> replan(
+            SaleId id, Function<Offer, List<SalePlan>> change, Function<SalePlan, Leftover> leftover, String staff) {
+        Map<SaleId, Integer> wanted = new HashMap<>();
+        Function<LockedOffer, Optional<Refusal>> rule =
+                locked -> {
+                    var plans =
+                            locked.items().stream().allMatch(LockedSale::isOver)
+                                    ? locked.current().items().stream().map(Sale::plan).toList()
+                                    : change.apply(locked.current());
+                    var refusal = locked.rules().replan(plans, leftover, staff);
+                    locked.current().items().stream()
+                            .filter(it -> refusal.isEmpty() && it.growsTo() != null)
+                            .forEach(it -> wanted.put(it.id(), plans.get(it.item().position()).quantity()));
+                    return refusal;
+                };
+        return offerCommand(id, "sale changed", rule)
+                .map(it -> it instanceof Outcome.Done ? onceAnswered(id, wanted, rule) : it);
     }
 
-    /// A sale that is over refuses each change because of its status, even one that is invalid,
-    /// too.
-    private static Function<LockedSale, Optional<Refusal>> replanning(
-            Function<Sale, SalePlan> change) {
-        return locked ->
-                locked.planning()
-                        .replan(
-                                locked.isOver()
-                                        ? locked.current().plan()
-                                        : change.apply(locked.current()));
-    }
-
-    /// Waits for product-service's answer to a change. If the change asked for more units, it is
-    /// applied again once they have arrived.
-    private Outcome onceAnswered(Sale asking, Function<Sale, SalePlan> change) {
-        if (asking.growsTo() == null) {
-            return new Outcome.Done(awaitUnits(asking.id()));
+    /// @param wanted the quantities of the items that have asked for more units
+    private Outcome onceAnswered(SaleId id, Map<SaleId, Integer> wanted, Function<LockedOffer, Optional<Refusal>> rule) {
+        if (wanted.isEmpty()) {
+            return new Outcome.Done(awaitUnits(id).leading());
         }
-        int wanted = change.apply(asking).quantity();
-        var sale =
-                await(
-                        asking.id(),
-                        it -> it.growsTo() == null || it.plan().quantity() >= wanted,
-                        STOCK_TIMEOUT);
-        if (sale.plan().quantity() >= wanted || sale.status().isOver()) {
-            return command(sale.id(), "sale grown", replanning(change)).orElseThrow();
-        }
-        return withoutUnits(sale);
+        Predicate<Sale> hasGrown = it -> it.plan().quantity() >= wanted.getOrDefault(it.id(), 0);
+        return await(id, hasGrown.or(it -> it.growsTo() == null), STOCK_TIMEOUT).items().stream()
+                .filter(it -> !hasGrown.test(it) && !it.status().isOver())
+                .findFirst()
+                .map(RunSaleHandler::withoutUnits)
+                .orElseGet(() -> offerCommand(id, "sale grown", rule).orElseThrow());
     }
 
-    /// Opens a sale before its planned start, and waits until it is open.
+    /// Opens an offer before its planned start, and waits until each item is open or lacks units.
     public Optional<Outcome> open(SaleId id) {
-        return command(id, "sale opened by an operator", LockedSale::open)
+        Predicate<Sale> isDecided = it -> !(opening(it) instanceof Outcome.NoAnswer);
+        return offerCommand(id, "sale opened by an operator", locked -> locked.rules().open())
                 .map(outcome ->
                         outcome instanceof Outcome.Done
-                                ? opening(
-                                        await(
-                                                id,
-                                                it -> !(opening(it) instanceof Outcome.NoAnswer),
-                                                times.openTimeout()))
+                                ? opening(await(id, isDecided, times.openTimeout()).leading())
                                 : outcome);
     }
 
@@ -133,11 +134,11 @@ public class RunSaleHandler {
     }
 
     public Optional<Outcome> close(SaleId id) {
-        return command(
+        return offerCommand(
                 id,
                 "sale closed by an operator",
                 locked -> {
-                    locked.close();
+                    locked.rules().close();
                     return Optional.empty();
                 });
     }
@@ -147,12 +148,24 @@ public class RunSaleHandler {
     ///
     /// @param message the merchant's words to the customers
     public Optional<Outcome> cancel(SaleId id, String message) {
-        return command(
+        return offerCommand(
                 id,
                 "sale cancelled",
                 locked -> {
-                    locked.cancelling().cancel(message);
+                    locked.rules().cancel(message);
                     return Optional.empty();
+                });
+    }
+
+    /// Cancels one wine of an offer in the same way.
+    public Optional<Outcome> cancel(SaleId id, ProductId wine, String message) {
+        return offerCommand(
+                id,
+                "wine of a sale cancelled",
+                locked -> {
+                    var item = locked.current().item(wine);
+                    item.ifPresent(it -> locked.rules().cancel(it.id(), message));
+                    return item.isPresent() ? Optional.empty() : Optional.of(new Refusal.WrongStatus("The wine has just left the sale"));
                 });
     }
 
@@ -165,7 +178,7 @@ public class RunSaleHandler {
     }
 
     public Optional<Outcome> delete(SaleId id, String staff) {
-        return command(id, "sale deleted", locked -> locked.cancelling().delete(staff));
+        return offerCommand(id, "sale deleted", locked -> locked.rules().delete(staff));
     }
 
     public Optional<Outcome> choose(SaleId id, Leftover leftover) {
@@ -184,7 +197,7 @@ public class RunSaleHandler {
     /// The pool is changed outside a transaction, so that Redis has changed when this returns. If
     /// the release ends meanwhile, its pool stays closed.
     private Optional<Outcome> whileOpen(SaleId id, String fact, Consumer<UUID> command) {
-        return changes.change(id, LockedSale::current)
+        return changes.changeOffer(id, locked -> locked.current().leading())
                 .filter(Sale::isRelease)
                 .map(release -> {
                     if (release.status() != SaleStatus.OPEN) {
@@ -217,16 +230,49 @@ public class RunSaleHandler {
         return outcome;
     }
 
-    private Sale await(SaleId id, Predicate<Sale> wanted, Duration timeout) {
+    /// Changes all items or none.
+    private Optional<Outcome> offerCommand(SaleId id, String fact, Function<LockedOffer, Optional<Refusal>> rule) {
+        try {
+            Optional<Outcome> outcome =
+                    changes.changeOffer(
+                            id,
+                            locked -> {
+                                var before = locked.current().leading();
+                                var refusal = rule.apply(locked);
+                                if (refusal.isPresent()) {
+                                    throw new RefusedException(new Outcome.Refused(before, refusal.get()));
+                                }
+                                return new Outcome.Done(locked.current().leading());
+                            });
+            outcome.ifPresent(_ -> log.atInfo().addKeyValue("saleId", id).log(fact));
+            return outcome;
+        } catch (RefusedException e) {
+            return Optional.of(e.outcome);
+        }
+    }
+
+    /// Rolls back what the items before the refusing one have done to the pool.
+    private static final class RefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient Outcome outcome;
+
+        RefusedException(Outcome outcome) {
+            this.outcome = outcome;
+        }
+    }
+
+    /// Waits until all items of the offer are as wanted.
+    private Offer await(SaleId id, Predicate<Sale> wanted, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        var sale = sales.find(id).orElseThrow();
-        while (!wanted.test(sale)
+        var offer = sales.findOffer(id).orElseThrow();
+        while (!offer.items().stream().allMatch(wanted)
                 && System.nanoTime() < deadline
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            sale = sales.find(id).orElseThrow();
+            offer = sales.findOffer(id).orElseThrow();
         }
-        return sale;
+        return offer;
     }
 
     /// The result of an operator's command.

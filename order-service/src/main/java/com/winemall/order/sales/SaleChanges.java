@@ -172,7 +172,7 @@ public class SaleChanges implements DueRows {
                 .addKeyValue("saleId", sale.id())
                 .addKeyValue("reply", reply)
                 .log(isApplied ? "allotment reply applied" : "stale allotment reply ignored");
-        var transferTo = sale.leftover().releaseId();
+        var transferTo = sale.leftover().itemId();
         if (isApplied
                 && transferTo != null
                 && reply instanceof AllotmentReply.AllotmentReturned returned
@@ -215,7 +215,7 @@ public class SaleChanges implements DueRows {
 
     @Transactional
     public void admissionsStored(SaleId release) {
-        apply(lock(release), offer -> offer.items().forEach(it -> it.closing().admissionsStored()));
+        apply(lock(release), offer -> offer.item(release).closing().admissionsStored());
     }
 
     @Override
@@ -256,14 +256,22 @@ public class SaleChanges implements DueRows {
     private <R> R decide(Offer before, Function<LockedOffer, R> rule) {
         var locked = new LockedOffer(before, sales::recordsOf, context());
         var result = rule.apply(locked);
-        var items = locked.items();
+        var items = locked.toStore();
         for (var item : items) {
             storeRow(item.stored(), item.current());
             item.allotment().promise().ifPresent(item.effects().commands()::add);
         }
         place(items.stream().map(LockedSale::effects).toList());
+        items.forEach(this::cancelOrders);
         items.forEach(item -> store(item.current(), item.effects()));
         return result;
+    }
+
+    private void cancelOrders(LockedSale item) {
+        var cancelled = item.effects().cancelledOrders();
+        if (!cancelled.isEmpty()) {
+            orders.changeAll(cancelled, batch -> batch.all().forEach(item.cancelling()::applyTo));
+        }
     }
 
     private void storeRow(Sale before, Sale after) {
@@ -302,12 +310,6 @@ public class SaleChanges implements DueRows {
     }
 
     private void store(Sale sale, SaleEffects effects) {
-        if (!effects.cancelledOrders().isEmpty()) {
-            var why = new Order.Cancellation(CancelReason.OPERATOR, sale.cancellationMessage());
-            orders.changeAll(
-                    effects.cancelledOrders(),
-                    batch -> batch.all().forEach(order -> order.cancel(why)));
-        }
         sales.store(sale.id(), effects);
         outbox.add(
                 Stream.concat(

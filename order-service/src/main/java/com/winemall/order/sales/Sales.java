@@ -47,6 +47,9 @@ public interface Sales {
     /// Returns the offers of these items, each once and in the same order.
     List<Offer> offersOf(List<Sale> items);
 
+    /// Counts each order of these items once.
+    SaleRecords.OrderCounts orderCounts(List<SaleId> items);
+
     SaleRecords recordsOf(SaleId id);
 
     /// Returns open allocations whose ends were not moved for all closed days up to this time.

@@ -33,7 +33,7 @@ public sealed interface QueueEvent extends Message {
 
     /// The merchant called off an event in which the customer took part or waited.
     ///
-    /// @param ticket 0: each customer is told once
+    /// @param ticket 0 for the whole event; if its other wines stay, the number of the wine, from 1
     /// @param message the merchant's words
     @WireName("SaleCalledOff")
     record SaleCalledOff(

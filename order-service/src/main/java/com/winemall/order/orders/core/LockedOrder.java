@@ -8,6 +8,9 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import java.util.List;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.OrderLine;
 import java.util.Objects;
 
 /// An order in the transaction that has locked it. The saga's outcomes, deadlines and cancellation
@@ -234,6 +237,26 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
                 ? new Cancelled.Already(order)
                 : new Cancelled.NotPossible(order, "The order is " + order.status());
+    }
+
+    /// Takes wines that the merchant has called off out of the order, and cancels it if nothing that
+    /// can be paid for is left. An order with other wines stays as it is while it is undecided, being
+    /// paid, or paid and in doubt, so the caller tries again.
+    public void callOff(List<ProductId> wines, Order.Cancellation why) {
+        var held = order.lines().stream().filter(it -> it.quantity() > 0).toList();
+        var lines =
+                held.stream()
+                        .filter(it -> wines.contains(it.productId()))
+                        .map(it -> new OrderLine(it.productId(), it.quantity()))
+                        .toList();
+        if (lines.size() == held.size()) {
+            cancel(why);
+            return;
+        }
+        var outcome = reductions().cancel(lines, why);
+        if (outcome instanceof ReduceOrder.Outcome.NotPossible && order.status() == OrderStatus.NOTPAYED) {
+            cancel(why);
+        }
     }
 
     /// Cancels an order of a deleted account, unless it is paid and can be sent. A paid order for

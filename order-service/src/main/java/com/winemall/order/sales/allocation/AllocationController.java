@@ -119,9 +119,9 @@ class AllocationController {
     @Operation(summary = "Choose where the rest of an allocation goes")
     @PutMapping("/{id}/leftover")
     AllocationView choose(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody Leftover body) {
-        var allocation = known.allocation(id);
-        known.requireValid(body, allocation.plan(), "");
-        return view(views.done(id, running.choose(allocation.id(), body)));
+        var allocation = known.item(known.allocation(id).id().value(), productId);
+        var leftover = known.requireValid(body, allocation.plan(), "");
+        return view(views.done(id, running.choose(allocation.id(), leftover)));
     }
 
     private AllocationView view(Sale allocation) {

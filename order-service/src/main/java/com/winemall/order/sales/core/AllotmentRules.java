@@ -17,6 +17,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.time.Duration;
 import java.util.Objects;
+import java.time.Instant;
 import java.util.Optional;
 
 /// Asks product-service for the units of a sale, and applies its replies. A repeated command has
@@ -28,7 +29,7 @@ public record AllotmentRules(LockedSale sale) {
             sale.closing().end();
         } else if (sale.status == SaleStatus.ALLOTTING) {
             ask(allotStock());
-        } else if (sale.now.isBefore(sale.admission.allotsAt())) {
+        } else if (sale.now.isBefore(allotsAt())) {
             earmark();
         } else {
             allot();
@@ -123,8 +124,8 @@ public record AllotmentRules(LockedSale sale) {
         sale.available = sale.available == null ? units : Math.max(sale.available, units);
         if (sale.available < sale.plan.quantity()) {
             dueBeforeNextStage(sale.times.allotmentRetryDelay());
-        } else if (sale.now.isBefore(sale.admission.allotsAt())) {
-            sale.dueAt = sale.admission.allotsAt();
+        } else if (sale.now.isBefore(allotsAt())) {
+            sale.dueAt = allotsAt();
         } else {
             requestUnits();
         }
@@ -134,6 +135,7 @@ public record AllotmentRules(LockedSale sale) {
         sale.plan = sale.plan.pricedAt(reply.price());
         sale.wine = reply.wine();
         sale.status = SaleStatus.OPEN;
+        sale.offer.items().forEach(it -> it.opensAt = sale.opensAt);
         sale.available = null;
         sale.admission.allotted();
         sale.keepOpen();
@@ -153,7 +155,7 @@ public record AllotmentRules(LockedSale sale) {
         sale.available = units;
         if (sale.status == SaleStatus.ALLOTTING) {
             sale.status = SaleStatus.SCHEDULED;
-            sale.opensAt = sale.plan.startsAt();
+            sale.opensAt = opening();
             // The news of more units will carry the id of this command.
             sale.effects.commands().add(earmarkStock());
             dueBeforeNextStage(sale.times.allotmentRetryDelay());
@@ -169,6 +171,16 @@ public record AllotmentRules(LockedSale sale) {
         } else {
             sale.closing().keepClosing();
         }
+    }
+
+    /// An item that lacked units joins an open offer as soon as it has them.
+    private Instant allotsAt() {
+        return sale.offer.openItem().isPresent() ? Instant.EPOCH : sale.admission.allotsAt();
+    }
+
+    /// Returns the planned start, unless an operator has opened the other items earlier.
+    Instant opening() {
+        return sale.offer.openItem().map(it -> it.opensAt).orElse(sale.plan.startsAt());
     }
 
     void earmark() {
@@ -194,7 +206,7 @@ public record AllotmentRules(LockedSale sale) {
 
     /// Makes a planned sale due after a delay, but no later than its allotment or its end.
     private void dueBeforeNextStage(Duration delay) {
-        var allotsAt = sale.admission.allotsAt();
+        var allotsAt = allotsAt();
         sale.dueAt =
                 LockedSale.earlier(
                         sale.now.plus(delay),
@@ -236,7 +248,7 @@ public record AllotmentRules(LockedSale sale) {
         return new ReturnAllotment(
                 new CommandId(sale.id + "/return"),
                 sale.id,
-                sale.leftover.releaseId(),
+                sale.leftover.itemId(),
                 sale.shrinkage.writtenOff() == 0 ? null : sale.shrinkage.writtenOff());
     }
 }

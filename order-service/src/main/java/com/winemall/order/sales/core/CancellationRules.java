@@ -2,6 +2,12 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import java.util.List;
+import com.winemall.contracts.CancelReason;
+import java.time.Duration;
+import java.util.Comparator;
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.LockedOrder;
 import java.util.Optional;
 
 /// Calls a sale off, or deletes one that was planned by mistake.
@@ -9,6 +15,9 @@ public record CancellationRules(LockedSale sale) {
 
     private static final int ORDERS_PER_STEP = 100;
     private static final int CUSTOMERS_PER_STEP = 500;
+
+    /// An order that cannot lose a line yet is selected again, which must not keep the timer busy.
+    private static final Duration STEP_PAUSE = Duration.ofSeconds(1);
 
     /// Closes the sale, and lets the timer cancel its orders and tell its customers. All its units
     /// go back to the stock. A repeated cancellation keeps the first message, cancels what can be
@@ -25,34 +34,56 @@ public record CancellationRules(LockedSale sale) {
         sale.closing().reconsiderKeptUnits();
     }
 
-    /// Refunds and stock follow as for any cancelled order.
+    /// Refunds and stock follow as for any cancelled or reduced order.
     SaleCancellation nextStepOf(SaleCancellation running) {
         var later = sale.now.plus(sale.times.returnInterval());
         var orders = sale.records.cancellableOrders(ORDERS_PER_STEP);
         sale.effects.cancelledOrders().addAll(orders);
-        if (sale.status == SaleStatus.CLOSING) {
-            // Admissions may still become orders, for as long as Redis is down.
-            return running.after(List.of(), orders.isEmpty() ? later : sale.now);
-        }
-        var customers = sale.records.participants(running.toldUntil(), CUSTOMERS_PER_STEP);
+        var last = sale.offer.current().calledOffLast().stream().map(Sale::id).toList();
+        boolean isWhole = last.contains(sale.id);
+        var items = isWhole ? last.stream().map(sale.offer::item).toList() : List.of(sale);
+        // Admissions may still become orders, for as long as Redis is down.
+        boolean isClosing = items.stream().anyMatch(it -> it.status == SaleStatus.CLOSING);
+        boolean tells = !isClosing && items.getFirst().id.equals(sale.id);
+        var customers = tells ? participants(items, running) : List.<CustomerId>of();
         for (var customer : customers) {
             sale.effects
                     .notices()
                     .add(
                             new SaleCalledOff(
-                                    sale.id,
+                                    sale.item.offerId(),
                                     customer,
-                                    0,
+                                    isWhole ? 0 : sale.item.position() + 1,
                                     sale.plan.name(),
                                     running.message(),
                                     running.requestedAt(),
-                                    sale.wine));
+                                    items.size() == 1 ? sale.wine : null));
         }
         if (!orders.isEmpty() || !customers.isEmpty()) {
-            return running.after(customers, sale.now);
+            return running.after(customers, isWhole ? sale.now : sale.now.plus(STEP_PAUSE));
         }
         // An order that is being paid is cancelled when its payment has ended.
-        return running.after(customers, sale.records.orderCounts().open() > 0 ? later : null);
+        return running.after(customers, isClosing || sale.records.orderCounts().open() > 0 ? later : null);
+    }
+
+    /// Returns the next customers of these items, each once, in the order of the database.
+    private static List<CustomerId> participants(List<LockedSale> items, SaleCancellation running) {
+        return items.stream()
+                .flatMap(it -> it.records.participants(running.toldUntil(), CUSTOMERS_PER_STEP).stream())
+                .distinct()
+                .sorted(Comparator.comparing(CustomerId::toString))
+                .limit(CUSTOMERS_PER_STEP)
+                .toList();
+    }
+
+    /// Takes all wines that were called off out of one of [SaleEffects#cancelledOrders].
+    public void applyTo(LockedOrder order) {
+        var wines =
+                sale.offer.items().stream()
+                        .filter(it -> it.cancellation != null)
+                        .map(it -> it.plan.productId())
+                        .toList();
+        order.callOff(wines, new Order.Cancellation(CancelReason.OPERATOR, sale.current().cancellationMessage()));
     }
 
     /// Hides a sale that was planned by mistake (ADR 50), and returns its units to the stock.

@@ -59,7 +59,7 @@ public record ClosingRules(LockedSale sale) {
     void handOutRest() {
         new CounterRules(sale).follow();
         boolean isGranting = sale.cancellation == null && sale.wishes.grant();
-        var transferTo = sale.leftover.releaseId();
+        var transferTo = sale.leftover.itemId();
         var target =
                 transferTo == null || sale.admission.free() == 0
                         ? null

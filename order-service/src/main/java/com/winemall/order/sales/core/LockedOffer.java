@@ -3,14 +3,19 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.SaleId;
 import java.util.List;
 import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.function.Function;
 
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
 public final class LockedOffer {
 
-    private final List<LockedSale> items;
+    private final Function<SaleId, SaleRecords> records;
+    private List<LockedSale> items;
+    private List<LockedSale> removed = List.of();
 
     public LockedOffer(Offer stored, Function<SaleId, SaleRecords> records, SaleContext context) {
+        this.records = records;
         items =
                 stored.items().stream()
                         .map(it -> new LockedSale(this, it, records.apply(it.id()), context))
@@ -20,6 +25,30 @@ public final class LockedOffer {
     /// Returns the items in the merchant's order.
     public List<LockedSale> items() {
         return items;
+    }
+
+    /// Returns the items to store, which include those that a new plan has removed.
+    public List<LockedSale> toStore() {
+        return Stream.concat(removed.stream(), items.stream()).toList();
+    }
+
+    public OfferRules rules() {
+        return new OfferRules(this);
+    }
+
+    LockedSale newItem(Sale planned) {
+        return new LockedSale(this, planned, records.apply(planned.id()), first().context);
+    }
+
+    /// @return the items that are removed
+    List<LockedSale> keepOnly(List<LockedSale> next) {
+        removed = items.stream().filter(it -> !next.contains(it)).toList();
+        items = List.copyOf(next);
+        return removed;
+    }
+
+    Optional<LockedSale> openItem() {
+        return items.stream().filter(it -> it.status == SaleStatus.OPEN).findFirst();
     }
 
     public LockedSale first() {

@@ -26,6 +26,7 @@ public final class LockedSale {
     final WishPolicy wishes;
 
     // The rules in this package change these.
+    Sale.Item item;
     SalePlan plan;
     Instant opensAt;
     Sale.Offers offers;
@@ -49,6 +50,7 @@ public final class LockedSale {
         id = stored.id();
         now = context.now();
         times = context.times();
+        item = stored.item();
         plan = stored.plan();
         opensAt = stored.opensAt();
         offers = stored.offers();
@@ -221,7 +223,7 @@ public final class LockedSale {
                 dueAt,
                 stored.createdAt(),
                 deletedAt,
-                stored.item());
+                item);
     }
 
     public SaleEffects effects() {

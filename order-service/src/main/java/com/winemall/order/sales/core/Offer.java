@@ -6,6 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.LinkedHashMap;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.TreeMap;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 
 /// The wines that are sold together, on one page and in one order. Each is a [Sale] of its own, and
@@ -42,5 +46,34 @@ public record Offer(List<Sale> items) {
 
     public Sale item(SaleId id) {
         return items.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
+    }
+
+    /// Returns the item whose status stands for the offer: an open one, or else one that has not
+    /// ended, or else one that was not called off.
+    public Sale leading() {
+        return Collections.min(
+                items,
+                Comparator.comparing((Sale it) -> it.status() != SaleStatus.OPEN)
+                        .thenComparing(it -> it.status().isOver())
+                        .thenComparing(it -> it.cancellation() != null));
+    }
+
+    /// Returns the items that were called off last and together, or none unless all are called off.
+    public List<Sale> calledOffLast() {
+        var byTime = new TreeMap<Instant, List<Sale>>();
+        for (var item : items) {
+            var cancellation = item.cancellation();
+            if (cancellation == null) {
+                return List.of();
+            }
+            byTime.computeIfAbsent(cancellation.requestedAt(), _ -> new ArrayList<>()).add(item);
+        }
+        return byTime.sequencedValues().getLast();
+    }
+
+    /// Returns the merchant's last words if all items were called off, and otherwise null.
+    public @Nullable String cancellationMessage() {
+        var last = calledOffLast();
+        return last.isEmpty() ? null : last.getFirst().cancellationMessage();
     }
 }

@@ -9,6 +9,31 @@ public record PlanRules(LockedSale sale) {
     /// quantity then counts when product-service has set the units aside. A smaller one counts at
     /// once, and the other units go back to the stock.
     public Optional<Refusal> replan(SalePlan next) {
+        var refusal = whyNotChangedTo(next);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        if (sale.status == SaleStatus.SCHEDULED) {
+            sale.plan = next;
+            sale.opensAt = sale.allotment().opening();
+            sale.allotment().newRequest();
+            sale.allotment().earmark();
+            return Optional.empty();
+        }
+        int fewer = sale.plan.quantity() - next.quantity();
+        refusal = fewer > 0 ? shrinkTo(sale.shrinkage.givingBack(fewer)) : Optional.empty();
+        refusal = refusal.or(() -> sale.admission.adjustTo(next));
+        if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
+            if (fewer < 0) {
+                sale.growsTo = next.quantity();
+                sale.allotment().newRequest();
+            }
+            sale.keepOpen();
+        }
+        return refusal;
+    }
+
+    Optional<Refusal> whyNotChangedTo(SalePlan next) {
         if (sale.isOver()) {
             return Refusal.wrongStatus("The plan cannot change after the end");
         }
@@ -19,28 +44,7 @@ public record PlanRules(LockedSale sale) {
         if (sale.status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(sale.plan)) {
             return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
         }
-        var refusal = sale.admission.whyNotChangedTo(next);
-        if (refusal.isPresent()) {
-            return refusal;
-        }
-        if (sale.status == SaleStatus.SCHEDULED) {
-            sale.plan = next;
-            sale.opensAt = next.startsAt();
-            sale.allotment().newRequest();
-            sale.allotment().earmark();
-            return Optional.empty();
-        }
-        int fewer = sale.plan.quantity() - next.quantity();
-        refusal = fewer > 0 ? shrinkTo(sale.shrinkage.givingBack(fewer)) : Optional.empty();
-        refusal = refusal.or(() -> sale.admission.adjustTo(next));
-        if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
-            if (grows) {
-                sale.growsTo = next.quantity();
-                sale.allotment().newRequest();
-            }
-            sale.keepOpen();
-        }
-        return refusal;
+        return sale.admission.whyNotChangedTo(next);
     }
 
     /// Writes off units of the sale that have broken or are missing. They leave the stock without

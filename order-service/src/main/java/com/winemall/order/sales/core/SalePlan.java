@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant decides about a sale. An allocation has the defaults of the terms that only
@@ -105,11 +106,24 @@ public record SalePlan(
         return new SalePlan(name, wine, units, unitPrice, startsAt, endsAt, limit, waitingLine, arrivalsPerSecond, ownTiers, paymentWindow, safeguards, message, waysToPay, minimumBottles, ballot);
     }
 
+    /// Returns the shared terms of this plan with the wine and the numbers of another item. If the
+    /// number of tiers differs, that item gets this plan's tiers.
+    public SalePlan withWineOf(SalePlan other) {
+        var own = new ArrayList<>(tiers);
+        if (own.size() == other.tiers.size()) {
+            for (int i = 0; i < own.size(); i++) {
+                var numbers = other.tiers.get(i);
+                own.set(i, own.get(i).with(numbers.quantity(), numbers.perCustomer()));
+            }
+        }
+        return forWine(other.productId, other.quantity, other.price, other.perCustomer, own);
+    }
+
     public SalePlan withQuantity(int units) {
         return with(units, price, endsAt, paymentWindow, waysToPay);
     }
 
-    SalePlan pricedAt(long unitPrice) {
+    public SalePlan pricedAt(long unitPrice) {
         return with(quantity, unitPrice, endsAt, paymentWindow, waysToPay);
     }
 

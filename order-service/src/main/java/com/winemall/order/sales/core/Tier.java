@@ -30,6 +30,11 @@ public record Tier(
         return grade == null || grade == customer.grade();
     }
 
+    /// Returns this tier with the numbers of another wine.
+    public Tier with(@Nullable Integer units, @Nullable Integer limit) {
+        return new Tier(grade, opensAt, units, limit, groupId);
+    }
+
     Tier inMicros() {
         return new Tier(
                 grade, opensAt.truncatedTo(ChronoUnit.MICROS), quantity, perCustomer, groupId);

@@ -22,9 +22,9 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
     private static final String ORDERS =
             """
             from sale_order
-            where id in (select id from sale_order where sale_id = :id
-                         union select order_id from wish where sale_id = :id)
-              and (sale_id = :id or sale_id is null)
+            where id in (select id from sale_order where sale_id in (:id)
+                         union select order_id from wish where sale_id in (:id))
+              and (sale_id in (:id) or sale_id is null)
             """;
 
     @Override
@@ -92,9 +92,10 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
                 "select exists (select from sale_order where sale_id = :id and is_undecided)");
     }
 
+    /// The order is random, so that orders which have to wait do not keep the others from their turn.
     @Override
     public Set<OrderId> cancellableOrders(int max) {
-        return sql("select id " + ORDERS + "and is_cancellable limit :max")
+        return sql("select id " + ORDERS + "and is_cancellable and quantity > 0 order by random() limit :max")
                 .param("max", max)
                 .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
                 .set();
@@ -102,12 +103,20 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
 
     @Override
     public OrderCounts orderCounts() {
-        return sql("""
-        select count(*) filter (where not is_ended and not has_left) as open,
-               count(*) filter (where is_cancelled) as cancelled,
-               coalesce(array_agg(id order by id) filter (where has_left), '{}') as sent
-        """
-                        + ORDERS)
+        return orderCounts(jdbc, List.of(id));
+    }
+
+    /// An order that has lost its lines of these items counts as cancelled.
+    static OrderCounts orderCounts(JdbcClient jdbc, List<SaleId> items) {
+        return jdbc.sql("""
+        select count(*) filter (where has_lines and not is_ended and not has_left) as open,
+               count(*) filter (where is_cancelled or not has_lines) as cancelled,
+               coalesce(array_agg(id order by id) filter (where has_lines and has_left), '{}') as sent
+        from (select id, is_ended, has_left, is_cancelled, sum(quantity) > 0 as has_lines
+              %s
+              group by id, is_ended, has_left, is_cancelled) as counted
+        """.formatted(ORDERS))
+                .param("id", items.stream().map(SaleId::value).toList())
                 .query((row, _) ->
                         new OrderCounts(
                                 row.getInt("open"),

@@ -112,7 +112,8 @@ class JdbcSales implements Sales {
                             column("status", "text", Sale::status),
                             column("opens_at", "timestamptz", Sale::opensAt),
                             column("leftover", "text", it -> it.leftover().to()),
-                            column("transfer_to", "uuid", it -> it.leftover().releaseId()),
+                            column("transfer_offer", "uuid", it -> it.leftover().releaseId()),
+                            column("transfer_to", "uuid", it -> it.leftover().itemId()),
                             column("requests", "integer", Sale::requests),
                             column("grows_to", "integer", Sale::growsTo),
                             column("available", "integer", Sale::available),
@@ -286,6 +287,11 @@ class JdbcSales implements Sales {
     }
 
     @Override
+    public SaleRecords.OrderCounts orderCounts(List<SaleId> items) {
+        return JdbcSaleRecords.orderCounts(jdbc, items);
+    }
+
+    @Override
     public SaleRecords recordsOf(SaleId id) {
         return new JdbcSaleRecords(id, jdbc, allocations, wishes);
     }
@@ -395,6 +401,7 @@ class JdbcSales implements Sales {
         var transferTo = row.getObject("transfer_to", UUID.class);
         return new Leftover(
                 Leftover.Destination.valueOf(row.getString("leftover")),
+                transferTo == null ? null : new SaleId(row.getObject("transfer_offer", UUID.class)),
                 transferTo == null ? null : new SaleId(transferTo));
     }
 

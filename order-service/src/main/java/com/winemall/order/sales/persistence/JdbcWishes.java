@@ -27,7 +27,8 @@ class JdbcWishes implements Wishes {
 
     private static final String OF_RELEASE =
             """
-            select id, sale_id as event_id, customer_id, quantity, wished_at, granted, order_id
+            select id, (select offer_id from sale where sale.id = wish.sale_id) as event_id,
+                   customer_id, quantity, wished_at, granted, order_id
             from wish
             where sale_id = :release
             """;

@@ -50,7 +50,7 @@ record ItemForm(
             @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer) {
 
         Tier in(Tier shared) {
-            return new Tier(shared.grade(), shared.opensAt(), quantity, perCustomer, shared.groupId());
+            return shared.with(quantity, perCustomer);
         }
     }
 }

@@ -82,18 +82,20 @@ public class KnownSales {
     /// Checks that the rest of an allocation can go where the merchant wants it to.
     ///
     /// @param path of the leftover in the request's body
-    public void requireValid(Leftover leftover, SalePlan plan, String path) {
+    /// @return the leftover with the item of the release that sells this wine
+    public Leftover requireValid(Leftover leftover, SalePlan plan, String path) {
         var transferTo = leftover.releaseId();
         if ((leftover.to() == Leftover.Destination.RELEASE) != (transferTo != null)) {
             throw ProblemException.invalid(path + "releaseId", "is for RELEASE, which requires it");
         }
-        if (transferTo != null
-                && sales.find(transferTo)
-                        .filter(it -> it.isRelease() && !it.status().isOver())
-                        .filter(it -> it.plan().productId().equals(plan.productId()))
-                        .isEmpty()) {
-            throw ProblemException.invalid(
-                    path + "releaseId", "must be a release of the same wine that has not ended");
+        if (transferTo == null) {
+            return leftover;
         }
+        return sales.findOffer(transferTo)
+                .flatMap(it -> it.item(plan.productId()))
+                .filter(it -> it.isRelease() && !it.status().isOver())
+                .map(it -> new Leftover(leftover.to(), transferTo, it.id()))
+                .orElseThrow(() -> ProblemException.invalid(
+                    path + "releaseId", "must be a release of the same wine that has not ended"));
     }
 }

@@ -21,6 +21,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.RequestParam;
+import com.winemall.order.sales.core.Sale;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag(name = "CallOff")
@@ -45,25 +48,29 @@ class SaleCancellationController {
     @Operation(summary = "Call a sale event off, and refund its orders")
     @PostMapping
     SaleCancellationView callOff(
-            @PathVariable UUID id, @Valid @RequestBody NewSaleCancellation body) {
-        views.done(id, running.cancel(new SaleId(id), body.message().strip()));
-        return progress(id);
+            @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody NewSaleCancellation body) {
+        var message = body.message().strip();
+        views.done(id, productId == null ? running.cancel(new SaleId(id), message) : running.cancel(new SaleId(id), known.item(id, productId).plan().productId(), message));
+        return progress(id, productId);
     }
 
     @Operation(summary = "Get the progress of calling a sale event off")
     @GetMapping
-    SaleCancellationView progress(@PathVariable UUID id) {
-        var cancellation = known.stored(id).cancellation();
+    SaleCancellationView progress(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+        var offer = known.storedOffer(id);
+        var items = productId == null ? offer.items() : List.of(KnownSales.itemOf(offer, productId));
+        var last = productId == null ? offer.calledOffLast() : items;
+        var cancellation = last.isEmpty() ? null : last.getFirst().cancellation();
         if (cancellation == null) {
             throw new ProblemException(
                     SaleProblem.EVENT_NOT_FOUND,
                     "No event with the id %s was called off".formatted(id));
         }
-        var orders = sales.recordsOf(new SaleId(id)).orderCounts();
+        var orders = sales.orderCounts(items.stream().map(Sale::id).toList());
         return new SaleCancellationView(
                 cancellation.message(),
                 cancellation.requestedAt(),
-                cancellation.isFinished(),
+                items.stream().map(Sale::cancellation).allMatch(it -> it != null && it.isFinished()),
                 cancellation.told(),
                 orders.open(),
                 orders.cancelled(),

@@ -45,6 +45,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import com.winemall.order.sales.core.Offer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.RequestParam;
+import java.util.Arrays;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag(name = "Event")
@@ -100,17 +103,14 @@ class SaleController {
                         caller,
                         request,
                         body,
-                        () -> {
-                            plans.forEach(it -> known.requireValid(leftover, it, "leftover."));
-                            return created(changes.schedule(kind, plans, _ -> leftover));
-                        });
+                        () -> created(changes.schedule(kind, plans, it -> known.requireValid(leftover, it, "leftover."))));
         // A repeated request also waits, because its stored answer was created before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
-        var sale =
+        var offer =
                 running.awaitUnits(
                         new SaleId(UUID.fromString(location.substring(LOCATION.length()))));
         // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
-        return sale.isRelease() && sale.missing() == 0 ? answer : created(known.storedOffer(sale.id().value()));
+        return kind == SaleKind.RELEASE && offer.items().stream().allMatch(it -> it.missing() == 0) ? answer : created(offer);
     }
 
     private ResponseEntity<SaleView> created(Offer sale) {
@@ -137,16 +137,14 @@ class SaleController {
 
     @Operation(summary = "Change a sale event")
     @PatchMapping("/{id}")
-    SaleView change(@PathVariable UUID id, @Valid @RequestBody SalePatch body) {
-        return view(id, running.replan(new SaleId(id), sale -> changed(sale, body)));
-    }
-
-    private SalePlan changed(Sale sale, SalePatch patch) {
-        var plan = NewSale.requireValid(sale.kind(), patch.applyTo(sale.plan()), clock.instant());
-        if (!plan.productId().equals(sale.plan().productId())) {
-            known.requireValid(sale.leftover(), plan, "leftover.");
-        }
-        return plan;
+    SaleView change(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody SalePatch body) {
+        return view(
+                id,
+                running.replan(
+                        new SaleId(id),
+                        offer -> NewSale.requireValid(offer.first().kind(), body.applyTo(offer, productId), clock.instant()),
+                        plan -> known.requireValid(known.stored(id).leftover(), plan, "leftover."),
+                        caller.name()));
     }
 
     @Operation(summary = "Write off broken bottles of a sale event")
@@ -159,17 +157,18 @@ class SaleController {
             Caller caller,
             HttpServletRequest request,
             @PathVariable UUID id,
-            @Valid @RequestBody NewWriteOff body) {
+            @RequestParam(required = false) @Nullable UUID productId,
+@Valid @RequestBody NewWriteOff body) {
         return idempotency.once(
                 caller,
                 request,
-                body,
+                Arrays.asList(productId, body),
                 () ->
                         ResponseEntity.ok(
                                 view(
                                         id,
                                         running.writeOff(
-                                                new SaleId(id), body.quantity(), body.reason()))));
+                                                known.item(id, productId).id(), body.quantity(), body.reason()))));
     }
 
     @Operation(summary = "Delete a sale event that no customer took part in")

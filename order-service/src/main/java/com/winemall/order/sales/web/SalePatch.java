@@ -20,11 +20,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /// The body of `PATCH /api/events/{id}`.
 ///
 /// @param price empty for the list price
+/// @param items replace all wines of the offer
 /// @param arrivalsPerSecond empty for the default
 /// @param tiers empty to open to all at once
 /// @param paymentWindow empty for the shop's default
@@ -59,7 +62,33 @@ record SalePatch(
         @Nullable Optional<List<@Valid @NotNull WayForm>> waysToPay)
         implements Patch {
 
-    SalePlan applyTo(SalePlan plan) {
+    /// Returns the plan of each item that the offer is to have.
+    ///
+    /// @param wine whose quantity, price and limits change; null for the first
+    List<SalePlan> applyTo(Offer offer, @Nullable UUID wine) {
+        var target = KnownSales.itemOf(offer, wine);
+        var changed = applyTo(target.plan());
+        if (items == null) {
+            return offer.items().stream().map(it -> it.equals(target) ? changed : changed.withWineOf(it.plan())).toList();
+        }
+        if (productId != null || quantity != null || price != null) {
+            throw ProblemException.invalid("items", "replace productId, quantity and price");
+        }
+        return items.stream().map(it -> planOf(it, offer, changed)).toList();
+    }
+
+    /// A wine keeps the limits that the request does not name, and the price of its allotment.
+    private SalePlan planOf(ItemForm form, Offer offer, SalePlan changed) {
+        var before = offer.item(new ProductId(form.productId())).orElse(null);
+        if (before == null) {
+            return form.planIn(changed);
+        }
+        var plan = form.planIn(applyTo(before.plan()));
+        var fixed = before.status() == SaleStatus.SCHEDULED ? null : before.plan().price();
+        return form.price() == null && fixed != null ? plan.pricedAt(fixed) : plan;
+    }
+
+    private SalePlan applyTo(SalePlan plan) {
         return new SalePlan(
                 Objects.requireNonNullElse(name, plan.name()),
                 productId == null ? plan.productId() : new ProductId(productId),

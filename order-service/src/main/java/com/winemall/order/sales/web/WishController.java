@@ -33,6 +33,9 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.RequestParam;
+import com.winemall.contracts.SaleId;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets customers wish for more units of a sale. Staff can list the wishes of a release, and grant
@@ -76,17 +79,17 @@ class WishController {
 
     @Operation(summary = "Get the customer's wish")
     @GetMapping("/me")
-    OwnWish mine(Caller caller, @PathVariable UUID id) {
-        var sale = known.get(id);
+    OwnWish mine(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+        var sale = KnownSales.itemOf(known.offer(id), productId);
         return requests.of(sale).wishOf(sale, caller);
     }
 
     @Operation(summary = "Wish for more bottles")
     @PutMapping("/me")
-    OwnWish wish(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewWish body) {
+    OwnWish wish(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody NewWish body) {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
-        var sale = known.get(id);
+        var sale = KnownSales.itemOf(known.offer(id), productId);
         requests.of(sale).wish(sale, caller, body.quantity());
         return new OwnWish(body.quantity(), null, null);
     }
@@ -94,15 +97,15 @@ class WishController {
     @Operation(summary = "Withdraw the customer's wish")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void withdraw(Caller caller, @PathVariable UUID id) {
-        var sale = known.get(id);
+    void withdraw(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+        var sale = KnownSales.itemOf(known.offer(id), productId);
         requests.of(sale).withdrawWish(sale, caller);
     }
 
     @Operation(summary = "List the wishes for more bottles of a sale event")
     @GetMapping
-    PageOf<Wish> all(@PathVariable UUID id, @Valid Paging paging) {
-        var event = known.release(id).id();
+    PageOf<Wish> all(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
+        var event = itemOfRelease(id, productId);
         var page = wishes.page(event, paging.after(), paging.offset(), paging.size());
         return PageOf.of(page, paging, () -> wishes.count(event));
     }
@@ -110,13 +113,13 @@ class WishController {
     /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
     @Operation(summary = "Grant a wish")
     @PostMapping("/{wishId}/grant")
-    Wish grant(@PathVariable UUID id, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
+    Wish grant(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
         holidays.requireOpen();
         rewinds.requireSelling();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
             return switch (granting.handle(
-                    known.release(id).id(), wishId, body.quantity(), orderId)) {
+                    itemOfRelease(id, productId), wishId, body.quantity(), orderId)) {
                 case Outcome.Granted(var wish, var order) -> {
                     if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
                         throw new ProblemException(
@@ -149,6 +152,10 @@ class WishController {
                                 "Too many orders of the customer have just ended unpaid. Try again later");
             };
         }
+    }
+
+    private SaleId itemOfRelease(UUID id, @Nullable UUID productId) {
+        return known.item(known.release(id).id().value(), productId).id();
     }
 
     /// Units that a customer wishes for, or that staff grant.

@@ -1,0 +1,151 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The merchant's commands to all items of an offer, which keep their shared terms equal (ADR 91).
+/// An item can refuse after an earlier one has changed, so the caller rolls back after a refusal.
+public record OfferRules(LockedOffer offer) {
+
+    /// @param plans one for each item that the offer is to have, in their order
+    /// @param leftover of an item that gets a new wine
+    public Optional<Refusal> replan(List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
+        var wines = offer.items().stream().map(it -> it.plan.productId()).toList();
+        if (!wines.equals(plans.stream().map(SalePlan::productId).toList())) {
+            var refusal = arrange(plans, leftover, staff);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        Function<LockedSale, SalePlan> next = it -> plans.get(it.item.position());
+        var changing = running();
+        for (var it : offer.items()) {
+            if (!changing.contains(it) && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
+                return Refusal.wrongStatus("A wine that was called off cannot change");
+            }
+        }
+        // A change that asks for more units is repeated when they have come. Until then, only an
+        // allocation takes over the other terms.
+        var growing =
+                changing.stream()
+                        .filter(it -> it.status == SaleStatus.OPEN && !it.stored().isAllocation())
+                        .filter(it -> next.apply(it).quantity() > it.plan.quantity())
+                        .toList();
+        var replanned = growing.isEmpty() ? changing : growing;
+        return each(changing, it -> it.planning().whyNotChangedTo(next.apply(it)))
+                .or(() -> each(replanned, it -> it.planning().replan(next.apply(it))));
+    }
+
+    /// Gives each plan an item. The first item stays, because the offer has its id; each other one
+    /// stays with its wine, so that it keeps its earmarked units.
+    private Optional<Refusal> arrange(List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
+        if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
+            return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
+        }
+        var first = offer.first();
+        if (!sells(first, plans.getFirst().productId())) {
+            if (first.records.isTransferTarget()) {
+                return Optional.of(new Refusal.IsTransferTarget());
+            }
+            first.leftover = leftover.apply(plans.getFirst());
+        }
+        List<LockedSale> arranged = new ArrayList<>(List.of(first));
+        for (var plan : plans.subList(1, plans.size())) {
+            var place = new Sale.Item(first.id, arranged.size());
+            var sale =
+                    offer.items().stream()
+                            .skip(1)
+                            .filter(it -> sells(it, plan.productId()))
+                            .findAny()
+                            .orElseGet(() -> add(place, plan, leftover.apply(plan)));
+            sale.item = place;
+            arranged.add(sale);
+        }
+        for (var removed : offer.keepOnly(arranged)) {
+            // It becomes a deleted offer of its own, whose timer returns its units.
+            removed.item = new Sale.Item(removed.id, 0);
+            var refusal = removed.cancelling().delete(staff);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean sells(LockedSale sale, ProductId wine) {
+        return sale.plan.productId().equals(wine);
+    }
+
+    private LockedSale add(Sale.Item place, SalePlan plan, Leftover leftover) {
+        var first = offer.first();
+        var id = new SaleId(first.context.ids().get());
+        var added = offer.newItem(Sale.planned(id, place, first.stored().kind(), plan, leftover, first.now));
+        added.admission.planned();
+        return added;
+    }
+
+    public Optional<Refusal> open() {
+        return each(running(), LockedSale::open);
+    }
+
+    public void close() {
+        var leading = running().getFirst();
+        offer.items().forEach(LockedSale::close);
+        shareTermsOf(leading);
+    }
+
+    public void cancel(String message) {
+        var leading = running().getFirst();
+        offer.items().forEach(it -> it.cancelling().cancel(message));
+        shareTermsOf(leading);
+    }
+
+    /// Calls one wine off. The pool of a release closes with its last open item, so the items that
+    /// are still waiting for their units end then, too.
+    public void cancel(SaleId item, String message) {
+        var sale = offer.item(item);
+        boolean wasInPool = sale.stored().isRelease() && sale.status == SaleStatus.OPEN;
+        sale.cancelling().cancel(message);
+        if (wasInPool && offer.openItem().isEmpty()) {
+            offer.items().stream().filter(it -> !it.isOver()).forEach(LockedSale::close);
+        }
+        shareTermsOf(offer.items().stream().filter(it -> !it.isOver()).findFirst().orElse(sale));
+    }
+
+    /// @param staff the name of the operator
+    public Optional<Refusal> delete(String staff) {
+        return each(offer.items(), it -> it.cancelling().delete(staff));
+    }
+
+    /// Returns the items that are not over, or all of them after the end of the offer.
+    private List<LockedSale> running() {
+        var running = offer.items().stream().filter(it -> !it.isOver()).toList();
+        return running.isEmpty() ? offer.items() : running;
+    }
+
+    /// Stops at the first refusal.
+    private Optional<Refusal> each(List<LockedSale> items, Function<LockedSale, Optional<Refusal>> rule) {
+        for (var item : items) {
+            var refusal = rule.apply(item);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        shareTermsOf(items.getFirst());
+        return Optional.empty();
+    }
+
+    /// Items that have ended follow the others, because the offer's terms are read from its first.
+    private void shareTermsOf(LockedSale leading) {
+        for (var item : offer.items()) {
+            if (item.status.isOver()) {
+                item.plan = leading.plan.withWineOf(item.plan);
+                item.opensAt = leading.opensAt;
+            }
+        }
+    }
+}
