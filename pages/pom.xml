@@ -144,6 +144,7 @@
                 <copy todir="${bundle}">
                   <fileset dir="src/main/web" includes="common/page.html,*/paths.json"/>
                 </copy>
+                <copy file="vendor/drand-client/LICENSES.txt" tofile="${project.build.outputDirectory}/META-INF/licenses/drand-client.txt"/>
                 <copy file="${web}/node_modules/luxon/LICENSE.md" tofile="${project.build.outputDirectory}/META-INF/licenses/luxon.txt"/>
                 <copy file="${web}/node_modules/marked/LICENSE" tofile="${project.build.outputDirectory}/META-INF/licenses/marked.txt"/>
                 <copy file="${web}/node_modules/preact/LICENSE" tofile="${project.build.outputDirectory}/META-INF/licenses/preact.txt"/>

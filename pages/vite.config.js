@@ -72,6 +72,7 @@ export default defineConfig({
     dir: "src/test/web",
     environment: "happy-dom",
     setupFiles: "src/test/web/page.ts",
+    server: { deps: { external: [/\/vendor\//] } },
     restoreMocks: true,
     unstubGlobals: true,
   },

@@ -12,3 +12,9 @@ test("Maven bundles the libraries of package.json, in the same versions", () => 
 
   expect(Object.fromEntries(bundled)).toEqual(dependencies);
 });
+
+test("the copy of drand-client is the file that its npm package publishes", () => {
+  const published = readFileSync("node_modules/drand-client/build/esm/index.mjs");
+
+  expect(readFileSync("vendor/drand-client/index.mjs").equals(published)).toBe(true);
+});

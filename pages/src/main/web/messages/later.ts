@@ -17,6 +17,7 @@ export const {
   opening: openingTexts,
   order: orderTexts,
   passkey: passkeyTexts,
+  proof: proofTexts,
   provider: providerTexts,
   release: releaseTexts,
   choice: choiceTexts,

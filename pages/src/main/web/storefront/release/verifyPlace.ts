@@ -25,6 +25,9 @@ type End = {
 type Claims = Partial<Admission> & {
   units: number;
   drawAt?: string;
+  /** The lot of a ballot has units for each wine. */
+  items?: number[];
+  acceptsFewer?: boolean;
   pool: string;
   sub: string;
   lotteryHash?: string;
@@ -76,6 +79,13 @@ async function isSigned([header = "", claims = "", signature = ""]: string[], ke
     decode(signature),
     signed,
   );
+}
+
+/** Returns the claims of a receipt, unless the shop has not signed it. */
+export async function signedClaims(receipt: string, keys: JsonWebKey[]) {
+  const parts = receipt.trim().split(".");
+  const isReceipt = parts.length === 3 && (await isSigned(parts, keys).catch(() => false));
+  return isReceipt ? claimsOf(receipt) : undefined;
 }
 
 /** Whether each line has the hash of the line before it, and none is missing. */
@@ -154,10 +164,8 @@ export async function verifyPlace(
   announced: string | undefined,
   loadLots: () => Promise<string>,
 ): Promise<Verdict> {
-  const parts = receipt.trim().split(".");
-  const isReceipt = parts.length === 3 && (await isSigned(parts, keys).catch(() => false));
-  if (!isReceipt) return { isRight: false, because: "NOT_SIGNED" };
-  const claims = claimsOf(receipt);
+  const claims = await signedClaims(receipt, keys);
+  if (!claims) return { isRight: false, because: "NOT_SIGNED" };
   if (claims.pool !== event) return { isRight: false, because: "OTHER_EVENT" };
 
   const lines = log.trimEnd().split("\n");
