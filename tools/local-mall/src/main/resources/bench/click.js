@@ -14,7 +14,8 @@ async (campaign, clickAt) => {
     });
 
   await new Promise((resolve) => setTimeout(resolve, clickAt - Date.now()));
-  const button = campaign ? "button.primary:not([aria-disabled=true])" : "button.huge";
+  const primary = "button.primary:not([aria-disabled=true])";
+  const button = campaign ? primary : `button.huge, .offer-bar ${primary}`;
   const lost = campaign ? ".badge" : ".status-panel.settled";
   const won = campaign ? "code" : ".status-panel .countdown";
   await shown(`${button}, ${lost}`);

@@ -572,7 +572,8 @@ final class Samples {
         add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
                 Topics.ORDER_QUEUES,
-                new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
+                new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
+add(Topics.ORDER_QUEUES, "titled", new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));

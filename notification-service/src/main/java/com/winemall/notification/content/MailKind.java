@@ -106,6 +106,7 @@ public enum MailKind {
                     EVENT_CALLED_OFF,
                     ALLOCATION_OFFERED,
                     ALLOCATION_WITHDRAWN,
+                    BALLOT_LOST,
                     CONSENT_RENEWAL);
 
     private final Class<? extends MailContent> contentType;

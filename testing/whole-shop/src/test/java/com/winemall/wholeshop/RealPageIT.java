@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.
@@ -93,6 +94,27 @@ class RealPageIT {
     }
 
     @Test
+    void a_winner_of_six_wines(Page page) throws Exception {
+        var wines = IntStream.range(0, 6).mapToObj(it -> offers.wine("Real " + it, 2)).toList();
+        var id = offers.plannedOffer("Real", wines, 2, Instant.now().plusSeconds(600));
+        MALL.client().post("/api/events/" + id + "/open", MALL.admin(), Map.of()).expect(200);
+        var sale = new Sale(Sale.Kind.RELEASE, id, "", wines, 2, Instant.now());
+        setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));
+        page.addInitScript(sale.rememberChoice());
+
+        open(page, sale);
+        page.locator(".offer-bar .primary").click();
+        page.getByLabel("old enough to buy alcohol").check();
+        click(page, "Pay 234,000 won");
+        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        click(page, "Pay");
+        assertHeading(page, "Paid. We are preparing your order");
+
+        var bench = shapes(RecordedVisit.of(SHOP, sale, generated, "WITH_TOKEN"));
+        assertThat(untilPaying(bench)).containsExactlyInAnyOrderElementsOf(untilPaying(shapes(sent)));
+    }
+
+    @Test
     void a_customer_with_an_expired_token_who_comes_too_late(Page page) throws Exception {
         var sale = release(1);
         setCookies(page, "refresh", real.refreshToken(), Instant.now().minusSeconds(600));
@@ -119,7 +141,7 @@ class RealPageIT {
     void a_customer_who_logs_in_and_claims_a_coupon(Page page) throws Exception {
         var name = "Real " + UUID.randomUUID();
         var sale =
-                new Sale(Sale.Kind.COUPONS, offers.campaign(name, 2), name, "", 2, Instant.now());
+                new Sale(Sale.Kind.COUPONS, offers.campaign(name, 2), name, List.of(), 2, Instant.now());
         page.navigate(SHOP + "/login?then=/coupons");
         page.getByLabel("Email address").fill(real.email());
         page.getByLabel("Password").fill(real.password());
@@ -140,8 +162,7 @@ class RealPageIT {
         return new Sale(
                 Sale.Kind.RELEASE,
                 offers.event("Real", wine, bottles),
-                "",
-                wine,
+"", List.of(wine),
                 bottles,
                 Instant.now());
     }

@@ -26,7 +26,7 @@ class TenThousandPagesIT {
         var bench =
                 new CrowdBench(MALL.parts(), List.of(gateway), MALL.client(), MALL.admin(), OUT);
 
-        assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, Visitors.returning(10_000)), false))
+        assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, 1, Visitors.returning(10_000)), false))
                 .isTrue();
         MALL.auditHolds();
     }

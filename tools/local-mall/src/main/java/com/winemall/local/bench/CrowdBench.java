@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import java.util.concurrent.Future;
 
 /// Measures a release or a coupon campaign as a crowd of open pages causes it. The pages arrive
@@ -69,19 +70,19 @@ public final class CrowdBench {
     public record Plan(Sale sale, Visitors visitors, List<Login> customers) {}
 
     /// Creates the customers, and then their sale.
-    public Plan plan(Sale.Kind kind, Visitors visitors) {
+    public Plan plan(Sale.Kind kind, int wineCount, Visitors visitors) {
         var customers = Customers.withLogins(visitors.pages(), visitors.refreshing(), admin);
         int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
         var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
         var name = "Crowd " + start;
-        var wine = kind == Sale.Kind.RELEASE ? offers.wine("Crowd", units) : "";
+        var wines = IntStream.range(0, kind == Sale.Kind.RELEASE ? wineCount : 0).mapToObj(it -> offers.wine("Crowd " + it, units)).toList();
         var id =
                 switch (kind) {
-                    case RELEASE -> offers.plannedEvent("Crowd", wine, units, start, Map.of());
+                    case RELEASE -> offers.plannedOffer("Crowd", wines, units, start);
                     case COUPONS ->
                             offers.campaign(name, units, Map.of("validFrom", start.toString()));
                 };
-        return new Plan(new Sale(kind, id, name, wine, units, start), visitors, customers);
+        return new Plan(new Sale(kind, id, name, wines, units, start), visitors, customers);
     }
 
     /// Prints what the pages have seen.

@@ -1,13 +1,15 @@
 package com.winemall.local.bench;
 
 import java.time.Instant;
+import java.util.stream.Stream;
+import static java.util.stream.Collectors.joining;
 import java.util.List;
 
 /// A release or a coupon campaign that a crowd waits for.
 ///
-/// @param wine the id of the release's wine; empty for a campaign
-/// @param units bottles or coupons
-public record Sale(Kind kind, String id, String name, String wine, int units, Instant start) {
+/// @param wines the ids of the release's wines; empty for a campaign
+/// @param units bottles of each wine, or coupons
+public record Sale(Kind kind, String id, String name, List<String> wines, int units, Instant start) {
 
     public enum Kind {
         RELEASE,
@@ -32,10 +34,26 @@ public record Sale(Kind kind, String id, String name, String wine, int units, In
         return isRelease() ? state() + "/entries" : "/api/coupon-campaigns/" + id + "/claims";
     }
 
+    /// The fields of an entry's JSON. Each customer asks for one bottle of each wine.
+    String choice() {
+        if (wines.size() <= 1) {
+            return isRelease() ? "\"quantity\":1" : "";
+        }
+        return wines.stream()
+                .map(it -> "{\"productId\":\"" + it + "\",\"quantity\":1}")
+                .collect(joining(",", "\"items\":[", "],\"acceptsFewer\":true"));
+    }
+
+    /// A script with which a browser remembers that choice, as it does after an earlier visit.
+    public String rememberChoice() {
+        return "localStorage['chosen:%s'] = JSON.stringify({quantities: {%s}, acceptsFewer: true})"
+                .formatted(id, wines.stream().map(it -> "'" + it + "': 1").collect(joining(", ")));
+    }
+
     /// The answers that the page needs to show. It asks for those that are not in its document.
     List<String> answers() {
         return isRelease()
-                ? List.of(state(), "/api/closure", "/api/products/" + wine, "/api/fulfilment")
+                ? Stream.concat(Stream.of(state(), "/api/closure", "/api/fulfilment"), wines.stream().map(it -> "/api/products/" + it)).toList()
                 : List.of("/api/closure", "/api/coupons?size=100", state());
     }
 }

@@ -188,12 +188,12 @@ final class Visit {
     }
 
     private Answer enterOnce(String key) {
-        var quantity = sale.isRelease() ? "\"quantity\":1" : "";
+        var choice = sale.choice();
         tab.say(
                 "{\"type\":\"enter\",\"id\":1,\"path\":\""
                         + sale.entries()
                         + "\","
-                        + (sale.isRelease() ? quantity + "," : "")
+                        + (sale.isRelease() ? choice + "," : "")
                         + "\"key\":\""
                         + key
                         + "\"}");
@@ -207,7 +207,7 @@ final class Visit {
                 tab.send(
                         "POST",
                         sale.entries(),
-                        "{" + quantity + "}",
+                        "{" + choice + "}",
                         Map.of("Idempotency-Key", key));
         return new Answer(response.status(), response.text(), false);
     }

@@ -76,9 +76,20 @@ public final class Offers {
     public String plannedEvent(
             String name, String wine, int units, Instant start, Map<String, Object> more) {
         Map<String, Object> event = new HashMap<>(more);
-        event.put("name", name + " " + Instant.now());
         event.put("productId", wine);
         event.put("quantity", units);
+        return plan(name, start, event);
+    }
+
+    /// Plans a release with this many units of each wine, and returns its id.
+    public String plannedOffer(String name, List<String> wines, int units, Instant start) {
+        var items = wines.stream().map(it -> Map.of("productId", it, "quantity", units)).toList();
+        return plan(name, start, Map.of("items", items));
+    }
+
+    private String plan(String name, Instant start, Map<String, Object> terms) {
+        Map<String, Object> event = new HashMap<>(terms);
+        event.put("name", name + " " + Instant.now());
         event.put("startsAt", start.toString());
         event.put("endsAt", start.plus(EVENT_LENGTH).toString());
         return create("/api/events", event);

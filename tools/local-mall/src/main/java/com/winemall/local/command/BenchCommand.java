@@ -68,6 +68,9 @@ public final class BenchCommand implements Callable<Integer> {
                     "For release and coupons: open pages, of which one in ten wins (default: ${DEFAULT-VALUE}).")
     int pages = PAGES_MAX;
 
+    @Option(names = "--wines", description = "For release: its wines, each of which every page asks for (default: ${DEFAULT-VALUE}).")
+    int wines = 1;
+
     @Option(
             names = "--lead",
             description =
@@ -140,6 +143,6 @@ public final class BenchCommand implements Callable<Integer> {
                         context.mall(),
                         context.adminToken(),
                         spec.commandLine().getOut());
-        return bench.run(bench.plan(kind, visitors), memory);
+        return bench.run(bench.plan(kind, wines, visitors), memory);
     }
 }
