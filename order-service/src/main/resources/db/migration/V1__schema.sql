@@ -536,7 +536,7 @@ create table allocation_log (
     request_key   text,
     staff         text,
     constraint allocation_log_once_per_number primary key (allocation_id, number),
-    constraint allocation_log_once_per_order unique (order_id),
+    constraint allocation_log_once_per_order unique (order_id, allocation_id),
     constraint allocation_log_draw_has_an_order
         check ((action in ('TAKEN', 'GRANTED', 'GIVEN')) = (order_id is not null)),
     constraint allocation_log_of_a_sale foreign key (allocation_id) references sale (id)

@@ -916,62 +916,15 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
 
         QUEUES.send(
-                new QueueEvent.AllocationEnding(
-                        event,
-                        customer,
-                        1,
-                        "Past",
-                        3,
-                        29_000,
-                        now.minusSeconds(1),
-                        now.minusSeconds(9),
-                        null,
-                        null));
+                new QueueEvent.AllocationEnding(event, customer, 1, "Past", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 3, 29_000, null)), null, now.minusSeconds(1), now.minusSeconds(9)));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(
-                        event,
-                        customer,
-                        2,
-                        "Spring",
-                        3,
-                        29_000,
-                        end,
-                        now,
-                        null,
-                        null,
-                        new ProductId(new UUID(0, 1)),
-                        null));
+                new QueueEvent.AllocationOffered(event, customer, 2, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 3, 29_000, null)), null, end, now, null));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(
-                        event,
-                        customer,
-                        2,
-                        "Spring",
-                        3,
-                        29_000,
-                        end,
-                        now,
-                        null,
-                        null,
-                        new ProductId(new UUID(0, 1)),
-                        null));
+                new QueueEvent.AllocationOffered(event, customer, 2, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 3, 29_000, null)), null, end, now, null));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(
-                        event,
-                        customer,
-                        3,
-                        "Spring",
-                        0,
-                        29_000,
-                        end,
-                        now,
-                        null,
-                        null,
-                        new ProductId(new UUID(0, 1)),
-                        null));
+                new QueueEvent.AllocationOffered(event, customer, 3, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 0, 29_000, null)), null, end, now, null));
         QUEUES.send(
-                new QueueEvent.AllocationEnding(
-                        event, customer, 4, "Spring", 1, 29_000, end, now, null, null));
+                new QueueEvent.AllocationEnding(event, customer, 4, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 1, 29_000, null)), null, end, now));
         QUEUES.send(new QueueEvent.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
         QUEUES.send(new QueueEvent.WishNotGranted(event, customer, 5, "Spring", now, null));
 

@@ -101,6 +101,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import com.winemall.contracts.order.QueueEvent;
 import java.util.UUID;
 
 /// Samples of every message type, which the golden files contain as JSON. Ids and numbers in one
@@ -354,12 +355,11 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
-                new AllocationOffered(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6, MARGAUX, null));
+                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), null, AT, AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6));
+                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), null, AT, AT));
         var returned = new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 600_000, 1);
         add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(
@@ -475,12 +475,10 @@ final class Samples {
         add(Topics.ORDER_QUEUES, new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
                 Topics.ORDER_QUEUES,
-                new AllocationOffered(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null, MARGAUX,
-                        null));
+                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)), null, AT, AT, null));
         add(
                 Topics.ORDER_QUEUES,
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null));
+                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)), null, AT, AT));
         add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
         add(Topics.ORDER_QUEUES, new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
 
@@ -717,30 +715,15 @@ add(Topics.ORDER_QUEUES, "titled", new BallotLost(EVENT, CUSTOMER, 0, "12월 배
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new AllocationOffered(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, TITLE, null, MARGAUX,
-                        null));
+                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)), null, AT, AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 "described",
-                new AllocationOffered(
-                        EVENT,
-                        CUSTOMER,
-                        61,
-                        "12월 배정",
-                        3,
-                        29_000,
-                        AT,
-                        AT,
-                        TITLE,
-                        null,
-                        MARGAUX,
-                        "A great year."));
+                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)), null, AT, AT, "A great year."));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new AllocationEnding(
-                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, TITLE, null));
+                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)), null, AT, AT));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",

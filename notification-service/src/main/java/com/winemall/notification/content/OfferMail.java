@@ -6,6 +6,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Units;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Mails to a customer who is in a queue, or on the list of an allocation.
@@ -56,24 +57,40 @@ public sealed interface OfferMail extends MailContent {
     record CouponArrived(String campaignName, CouponCode couponCode, Instant validUntil)
             implements OfferMail {}
 
+    /// About a customer's shares. One wine is named in a sentence, and several in a table.
+    sealed interface AboutShares extends AboutOffer {
+
+        List<Share> shares();
+
+        /// Returns null if there are several wines.
+        default @Nullable Share only() {
+            return shares().size() == 1 ? shares().getFirst() : null;
+        }
+
+        default boolean hasShare() {
+            return shares().stream().anyMatch(Share::hasUnits);
+        }
+
+        @Override
+        default @Nullable LocalizedText wine() {
+            var only = only();
+            return only == null ? null : only.wine();
+        }
+    }
+
     /// @param quantity 0 if the customer can only wish for bottles
-    /// @param message the merchant's words
-    record AllocationOffered(
-            String name,
+    record Share(
+            ProductId productId,
+            @Nullable LocalizedText wine,
             int quantity,
             Amount price,
-            Instant until,
-            @Nullable LocalizedText wine,
-            @Nullable Integer packSize,
-            ProductId productId,
-            @Nullable String message)
-            implements AboutOffer {
+            @Nullable Integer packSize) {
 
         public Quantity units() {
             return new Quantity(new Units(quantity), packSize);
         }
 
-        public boolean hasShare() {
+        public boolean hasUnits() {
             return quantity > 0;
         }
 
@@ -82,23 +99,18 @@ public sealed interface OfferMail extends MailContent {
         }
     }
 
-    record AllocationReminder(
+    /// @param message the merchant's words
+    record AllocationOffered(
             String name,
-            int quantity,
-            Amount price,
+            List<Share> shares,
+            @Nullable Integer minimumBottles,
             Instant until,
-            @Nullable LocalizedText wine,
-            @Nullable Integer packSize)
-            implements AboutOffer {
+            @Nullable String message)
+            implements AboutShares {}
 
-        public Quantity units() {
-            return new Quantity(new Units(quantity), packSize);
-        }
-
-        public boolean isOne() {
-            return quantity == 1;
-        }
-    }
+    record AllocationReminder(
+            String name, List<Share> shares, @Nullable Integer minimumBottles, Instant until)
+            implements AboutShares {}
 
     record AllocationWithdrawn(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 

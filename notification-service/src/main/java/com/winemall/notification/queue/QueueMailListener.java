@@ -33,6 +33,12 @@ class QueueMailListener extends MailListener<QueueEvent> {
         mails.write(events.stream().map(this::mail).toList());
     }
 
+    private static List<OfferMail.Share> shares(List<QueueEvent.OfferedShare> shares) {
+        return shares.stream()
+                .map(it -> new OfferMail.Share(it.productId(), it.wine(), it.quantity(), new Amount(it.price()), it.packSize()))
+                .toList();
+    }
+
     private Mail mail(QueueEvent event) {
         return new Mail(
                 mails.newId(),
@@ -52,23 +58,9 @@ class QueueMailListener extends MailListener<QueueEvent> {
                     case QueueEvent.QueueClosed it ->
                             new OfferMail.QueueClosed(it.eventName(), false, it.wine());
                     case QueueEvent.AllocationOffered it ->
-                            new OfferMail.AllocationOffered(
-                                    it.eventName(),
-                                    it.quantity(),
-                                    new Amount(it.price()),
-                                    it.until(),
-                                    it.wine(),
-                                    it.packSize(),
-                                    it.productId(),
-                                    it.message());
+                            new OfferMail.AllocationOffered(it.eventName(), shares(it.shares()), it.minimumBottles(), it.until(), it.message());
                     case QueueEvent.AllocationEnding it ->
-                            new OfferMail.AllocationReminder(
-                                    it.eventName(),
-                                    it.quantity(),
-                                    new Amount(it.price()),
-                                    it.until(),
-                                    it.wine(),
-                                    it.packSize());
+                            new OfferMail.AllocationReminder(it.eventName(), shares(it.shares()), it.minimumBottles(), it.until());
                     case QueueEvent.AllocationWithdrawn it ->
                             new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
                     case QueueEvent.BallotLost it ->

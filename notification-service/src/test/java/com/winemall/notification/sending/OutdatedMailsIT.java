@@ -49,15 +49,7 @@ class OutdatedMailsIT {
     @Test
     void only_the_call_off_is_sent_of_the_mails_that_wait_about_its_sale() {
         var offer =
-                new OfferMail.AllocationOffered(
-                        "Noon",
-                        3,
-                        new Amount(1),
-                        SomeMails.DUE,
-                        null,
-                        null,
-                        new ProductId(SomeMails.ORDER.value()),
-                        null);
+                new OfferMail.AllocationOffered("Noon", List.of(new OfferMail.Share(new ProductId(SomeMails.ORDER.value()), null, 3, new Amount(1), null)), null, SomeMails.DUE, null);
         database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
         database.write(List.of(calledOff));
 

@@ -233,15 +233,7 @@ class AnnouncementMailsTest {
     void the_offer_of_an_allocation_has_the_picture_and_the_merchants_words(Language language) {
         var email =
                 write(
-                        new OfferMail.AllocationOffered(
-                                "Spring",
-                                2,
-                                BAROLO.price(),
-                                DUE,
-                                BAROLO.title(),
-                                null,
-                                BAROLO.productId(),
-                                "A <great> year."),
+                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(BAROLO.productId(), BAROLO.title(), 2, BAROLO.price(), null)), null, DUE, "A <great> year."),
                         language);
 
         assertThat(email.text()).contains("A <great> year.\n\n");

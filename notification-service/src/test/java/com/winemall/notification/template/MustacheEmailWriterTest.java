@@ -98,10 +98,8 @@ class MustacheEmailWriterTest {
         var price = new Amount(600_000);
         for (var offer :
                 List.of(
-                        new OfferMail.AllocationOffered(
-                                "Spring", 2, price, Instant.EPOCH, null, 6, WINE, null),
-                        new OfferMail.AllocationReminder(
-                                "Spring", 2, price, Instant.EPOCH, null, 6))) {
+                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 2, price, 6)), null, Instant.EPOCH, null),
+                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(new ProductId(new UUID(0, 1)), null, 2, price, 6)), null, Instant.EPOCH))) {
             var english = writer.write(claimed(offer, JANE));
             assertThat(english.subject()).contains("2 cases of 6 bottles are");
             assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
@@ -336,11 +334,9 @@ class MustacheEmailWriterTest {
         var end = Instant.parse("2099-12-04T09:00:00Z");
         var offers =
                 List.of(
-                        new OfferMail.AllocationOffered(
-                                "Spring", 3, price, end, null, null, WINE, null),
-                        new OfferMail.AllocationOffered(
-                                "Spring", 0, price, end, null, null, WINE, null),
-                        new OfferMail.AllocationReminder("Spring", 3, price, end, null, null));
+                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 3, price, null)), null, end, null),
+                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 0, price, null)), null, end, null),
+                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(new ProductId(new UUID(0, 1)), null, 3, price, null)), null, end));
         var refusals =
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),
@@ -938,8 +934,7 @@ class MustacheEmailWriterTest {
                         new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
                         new NoticeMail.Restock(WINE, title, 3),
                         new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
-                        new OfferMail.AllocationOffered(
-                                "Spring", 3, price, Instant.EPOCH, title, null, WINE, null),
+                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, title, 3, price, null)), null, Instant.EPOCH, null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
                         new OfferMail.SaleCalledOff("Spring", "Corked.", title));
         boolean isKorean = language.equals(Language.KOREAN);

@@ -145,12 +145,12 @@ public class SaleChanges implements DueRows {
     public <R> Optional<R> changeShares(
             SaleId id, Set<CustomerId> customers, Function<LockedShares, R> rules) {
         return sales.lockShares(id, customers)
-                .filter(it -> it.deletedAt() == null)
-                .map(sale -> {
-                    var shares = new LockedShares(sale, sales.holdingsOf(id, customers), context());
+                .filter(it -> it.first().deletedAt() == null)
+                .map(offer -> {
+                    var shares = new LockedShares(offer, item -> sales.holdingsOf(item, customers), context());
                     var result = rules.apply(shares);
-                    place(List.of(shares.effects()));
-                    store(sale, shares.effects());
+                    place(offer.items().stream().map(shares::effectsOf).toList());
+                    offer.items().forEach(item -> store(item, shares.effectsOf(item)));
                     return result;
                 });
     }
@@ -256,6 +256,7 @@ public class SaleChanges implements DueRows {
     private <R> R decide(Offer before, Function<LockedOffer, R> rule) {
         var locked = new LockedOffer(before, sales::recordsOf, context());
         var result = rule.apply(locked);
+        locked.finish();
         var items = locked.toStore();
         for (var item : items) {
             storeRow(item.stored(), item.current());

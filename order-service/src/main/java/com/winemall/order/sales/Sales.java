@@ -33,7 +33,7 @@ public interface Sales {
 
     /// Locks the shares of these customers in the order of their ids, and keeps the sale from
     /// changing. Other shares can be locked at the same time.
-    Optional<Sale> lockShares(SaleId id, Set<CustomerId> customers);
+    Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers);
 
     /// Returns these customers' part of the list of an allocation.
     Holdings holdingsOf(SaleId id, Set<CustomerId> customers);

@@ -103,7 +103,7 @@ class AllocationIT {
 
         var offer = (AllocationOffered) notices.await(it -> it.customerId().equals(kim.id()));
 
-        assertThat(tuple(offer.productId(), offer.message()))
+        assertThat(tuple(offer.shares().getFirst().productId(), offer.message()))
                 .isEqualTo(tuple(merchant.wine, "A great year."));
         assertThat(admin.get("/api/allocations/" + id).text("message")).isEqualTo("A great year.");
         assertThat(seenByVisitors.content()).contains("Spring").doesNotContain("year");
@@ -127,7 +127,7 @@ class AllocationIT {
                 .isInstanceOfSatisfying(
                         AllocationOffered.class,
                         it ->
-                                assertThat(tuple(it.quantity(), it.price()))
+                                assertThat(tuple(it.shares().getFirst().quantity(), it.shares().getFirst().price()))
                                         .isEqualTo(tuple(3, PRICE)));
         first.expect(201);
         assertThat(repeated.expect(201).body()).isEqualTo(first.body());
@@ -390,7 +390,7 @@ class AllocationIT {
                         QueueEvent::customerId,
                         it ->
                                 it instanceof AllocationOffered offer
-                                        ? offer.quantity()
+                                        ? offer.shares().getFirst().quantity()
                                         : it.getClass())
                 .containsExactlyInAnyOrder(
                         tuple(kim.id(), 1),

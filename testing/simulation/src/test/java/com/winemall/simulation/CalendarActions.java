@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import com.winemall.order.sales.core.NewList;
 import java.util.stream.Stream;
 
 /// The passing of time in a [History], and what the merchant plans: holidays and sales.
@@ -118,11 +119,11 @@ final class CalendarActions {
         if (isRelease) {
             turn.tell("The merchant opens a release of %d × Meursault for a week.", quantity);
         } else {
-            var list = new LinkedHashMap<CustomerId, Integer>();
-            list.put(Customer.KIM.id(), 3);
-            list.put(Customer.LEE.id(), 3);
-            list.put(Customer.PARK.id(), 1);
-            shop.run(sale.change(it -> it.list().replace(list, StaffActions.STAFF)));
+            var list = new LinkedHashMap<CustomerId, List<Integer>>();
+            list.put(Customer.KIM.id(), List.of(3));
+            list.put(Customer.LEE.id(), List.of(3));
+            list.put(Customer.PARK.id(), List.of(1));
+            shop.run(sale.changeOffer(it -> new NewList(list).applyTo(it, StaffActions.STAFF)));
             turn.tell(
                     "The merchant offers shares of %d × Meursault to Kim, Lee and Park for a week.",
                     quantity);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /// What customers and their banks do in a [History].
@@ -156,7 +157,7 @@ final class CustomerActions {
                 "enters the release",
                 (release, customer) ->
                         release.pool
-                                .enter(customer.id(), turn.between(1, 3))
+                                .enter(customer.id(), Map.of(release.current().id(), turn.between(1, 3)), false)
                                 .and(release.pool.write()));
     }
 
@@ -167,7 +168,7 @@ final class CustomerActions {
                 "takes a share",
                 (allocation, customer) ->
                         allocation.changeShare(
-                                customer.id(), it -> it.take(turn.between(1, 3), null)));
+                                customer.id(), it -> it.take(Map.of(allocation.current().id(), turn.between(1, 3)), null)));
     }
 
     private static void inSale(
@@ -199,7 +200,7 @@ final class CustomerActions {
                             allocation.changeShare(
                                     customer.id(),
                                     it -> {
-                                        if (it.wish(units).isEmpty()) {
+                                        if (it.wish(allocation.current().id(), units).isEmpty()) {
                                             turn.tell(
                                                     "%s wishes for %d more of the allocation.",
                                                     customer, units);

@@ -1,7 +1,6 @@
 package com.winemall.simulation;
 
 import static com.winemall.simulation.SimulatedStock.EVENT;
-import static com.winemall.simulation.SimulatedStock.WINE;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
@@ -39,9 +38,20 @@ import java.util.Random;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
+import com.winemall.order.sales.core.NewList;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Collection;
+import java.util.TreeMap;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.LockedOffer;
+import com.winemall.order.sales.core.Share;
 import java.util.function.Supplier;
 
-/// One simulated release or allocation with one seed. Customers enter, wish, pay, cancel or sleep.
+/// One simulated release or allocation of one to three wines, with one seed. Customers enter, wish, pay, cancel or sleep.
 /// The merchant changes, shrinks, closes, cancels or deletes the sale, and strangers order the same
 /// wine, during all kinds of failures.
 final class SaleWorld {
@@ -59,59 +69,53 @@ final class SaleWorld {
     private final SimulatedOrders orders;
     private final SimulatedOrchestrator orchestrator;
     private final SimulatedSale sale;
-    private SaleStatus before = SaleStatus.SCHEDULED;
+    private final Map<SaleId, SaleStatus> statuses = new HashMap<>();
+    private int noticesSeen;
     private int strangers;
     private boolean isClosedEarly;
 
     /// The units that the merchant was told are written off.
-    private int broken;
+    private final Map<ProductId, Integer> writtenOff = new HashMap<>();
 
     /// A world with a till has no write-offs. A write-off that crosses a sale of the same units at
     /// the counter is only booked by the next count.
     private boolean hasTill;
 
-    private int soldAtCounter;
+    private final Map<ProductId, Integer> soldAtCounter = new HashMap<>();
 
     SaleWorld(SaleKind kind, long seed, boolean traced) {
         random = new Random(seed);
         network = new Network(random, START, TROUBLE, traced, _ -> {});
-        stock = new SimulatedStock(network, skew(), 4 + random.nextInt(10), 0);
+        stock = new SimulatedStock(network, skew());
         var provider = new SimulatedProvider(network, random.nextBoolean(), _ -> {});
         orders = new SimulatedOrders(network, skew(), World.SETTINGS, provider, this::changed);
         var coupons = new SimulatedCoupons(network, 0, START);
         var decider = new Decider(World.TIMES, new ChargeSettings(1));
         orchestrator = new SimulatedOrchestrator(network, skew(), decider, stock, coupons, orders);
-        var plan =
-                new SalePlan(
-                        "Spring",
-                        WINE,
-                        3 + random.nextInt(6),
-                        null,
-                        START.plus(network.some(20_000)),
-                        START.plusSeconds(60 + random.nextInt(120)),
-                        3,
-                        false,
-                        null,
-                        List.of(),
-                        null,
-                        Safeguards.NONE,
-                        null,
-                        List.of(),
-                        0,
-                        null);
-        var leftover =
-                kind == SaleKind.RELEASE || random.nextBoolean()
-                        ? Leftover.FOR_SALE
-                        : new Leftover(Leftover.Destination.STAFF, null);
-        sale =
-                new SimulatedSale(
-                        network,
-                        orders,
-                        stock,
-                        Sale.planned(EVENT, kind, plan, leftover, START),
-                        this::nothingIsPromisedTwice);
+        sale = new SimulatedSale(network, orders, stock, planOffer(kind), this::afterTransaction);
         stock.answersTo(orchestrator, sale);
         orders.tells(orchestrator, stock);
+    }
+
+    private Offer planOffer(SaleKind kind) {
+        var start = START.plus(network.some(20_000));
+        var end = START.plusSeconds(60 + random.nextInt(120));
+        int minimum = random.nextInt(4) == 0 ? 2 + random.nextInt(3) : 0;
+        int wines = 1 + random.nextInt(3);
+        List<Sale> items = new ArrayList<>();
+        for (int i = 0; i < wines; i++) {
+            var wine = new ProductId(new UUID(0, 1 + i));
+            stock.add(wine, "Wine " + i, SimulatedStock.PRICE, 1, 4 + random.nextInt(10));
+            var plan =
+                    new SalePlan("Spring", wine, 3 + random.nextInt(6), null, start, end, 3, false, null, List.of(), null, Safeguards.NONE, null, List.of(), minimum, null);
+            var leftover =
+                    kind == SaleKind.RELEASE || random.nextBoolean()
+                            ? Leftover.FOR_SALE
+                            : new Leftover(Leftover.Destination.STAFF, null);
+            var id = i == 0 ? EVENT : new SaleId(new UUID(1, i));
+            items.add(Sale.planned(id, new Sale.Item(EVENT, i), kind, plan, leftover, START));
+        }
+        return new Offer(items);
     }
 
     /// @return what has happened to the sale and its orders
@@ -119,7 +123,7 @@ final class SaleWorld {
     Set<String> live() {
 
         if (!sale.current().isRelease()) {
-            network.act(() -> sale.change(this::changeTheList));
+            network.act(() -> sale.changeOffer(this::changeTheList));
         }
         if (random.nextInt(3) == 0) {
             network.at(
@@ -143,23 +147,32 @@ final class SaleWorld {
                 () -> network.act(() -> sale.change(it -> it.closing().choose(Leftover.FOR_SALE))));
         tick();
         network.runUntil(START.plus(LIFE));
-        nothingIsLost();
-        everybodyWasTold();
-        aCancellationLeavesNothing();
+        require(isOver(), "it has not ended: " + sale.offer());
+        sale.items().forEach(this::nothingIsLost);
+        sale.items().forEach(this::everybodyWasTold);
+        sale.items().forEach(this::aCancellationLeavesNothing);
+        return happened();
+    }
+
+    private Set<String> happened() {
         Set<String> happened = new HashSet<>();
-        sale.orders()
-                .forEach(order -> happened.add(order.origin() + " " + SimulatedSale.state(order)));
+        for (var item : sale.items()) {
+            item.orders().forEach(order -> happened.add(order.origin() + " " + item.state(order)));
+            if (item.current().shrinkage().taken() > 0) {
+                happened.add("sold at the counter");
+            }
+            if (item.current().shrinkage().givenBack() > 0) {
+                happened.add("given back");
+            }
+        }
         if (sale.current().deletedAt() != null) {
             happened.add("deleted");
         }
-        if (sale.current().shrinkage().taken() > 0) {
-            happened.add("sold at the counter");
-        }
-        if (broken > 0) {
+        if (!writtenOff.isEmpty()) {
             happened.add("written off");
         }
-        if (sale.current().shrinkage().givenBack() > 0) {
-            happened.add("given back");
+        if (sale.orders().stream().anyMatch(it -> it.lines().size() > 1 && !it.status().isEnded())) {
+            happened.add("several wines paid");
         }
         sale.notices().forEach(notice -> happened.add(notice.getClass().getSimpleName()));
         return happened;
@@ -187,9 +200,8 @@ final class SaleWorld {
     }
 
     private boolean isOver() {
-        return sale.current().status() == SaleStatus.CLOSED
-                && (sale.current().cancellation() == null
-                        || sale.current().cancellation().isFinished())
+        return sale.offer().items().stream()
+                        .allMatch(it -> it.status() == SaleStatus.CLOSED && (it.cancellation() == null || it.cancellation().isFinished()))
                 && orders.isSettled()
                 && orchestrator.sagas().stream().allMatch(Saga::isEnded);
     }
@@ -197,40 +209,57 @@ final class SaleWorld {
     private Following somebodyActs() {
         var customer = customer(random.nextInt(CUSTOMERS));
         int quantity = 1 + random.nextInt(3);
+        var item = anyItem();
         return switch (random.nextInt(24)) {
-            case 0 -> sale.change(this::askForMore);
-            case 1 -> stock.receive(quantity);
-            case 2 -> aStrangerOrders(quantity);
+            case 0 -> sale.change(it -> askForMore(it, item));
+            case 1 -> stock.receive(item.wine(), quantity);
+            case 2 -> aStrangerOrders(item.wine(), quantity);
             case 3 -> cancelAnOrder();
-            case 4 -> sale.change(it -> shrink(it, quantity));
-            case 5, 6, 7 -> cancelOneUnit();
+            case 4 -> sale.change(item, it -> shrink(it, quantity));
+            case 5, 6, 7 -> cancelOneUnit(item);
             default ->
                     sale.current().isRelease()
-                            ? inARelease(customer, quantity)
-                            : inAnAllocation(customer, quantity);
+                            ? inARelease(item, customer, quantity)
+                            : inAnAllocation(item, customer, quantity);
         };
+    }
+
+    private SimulatedItem anyItem() {
+        return sale.items().get(random.nextInt(sale.items().size()));
+    }
+
+    /// Returns these units, and often one unit of another wine.
+    private Map<SaleId, Integer> withOtherWines(SimulatedItem item, int quantity) {
+        Map<SaleId, Integer> wanted = new TreeMap<>(Map.of(item.id(), quantity));
+        wanted.putIfAbsent(anyItem().id(), 1);
+        wanted.putIfAbsent(anyItem().id(), 1);
+        return wanted;
     }
 
     /// The bottles of paid orders are left to the histories.
     private Following theTillSells() {
-        int units = Math.min(1 + random.nextInt(4), stock.onHand(WINE));
-        soldAtCounter += units;
-        return units == 0 ? Following.nothing() : stock.sellAtCounter(WINE, units);
+        var wine = anyItem().wine();
+        int units = Math.min(1 + random.nextInt(4), stock.onHand(wine));
+        if (units == 0) {
+            return Following.nothing();
+        }
+        soldAtCounter.merge(wine, units, Integer::sum);
+        return stock.sellAtCounter(wine, units);
     }
 
-    private Following inARelease(CustomerId customer, int quantity) {
-        return sale.hasLiveOrder(customer)
-                ? sale.wish(customer, quantity)
-                : sale.pool.enter(customer, quantity);
+    private Following inARelease(SimulatedItem item, CustomerId customer, int quantity) {
+        return item.hasLiveOrder(customer)
+                ? item.wish(customer, quantity)
+                : sale.pool.enter(customer, withOtherWines(item, quantity), random.nextBoolean());
     }
 
-    private Following inAnAllocation(CustomerId customer, int quantity) {
+    private Following inAnAllocation(SimulatedItem item, CustomerId customer, int quantity) {
         return switch (random.nextInt(16)) {
-            case 0, 1 -> sale.change(this::changeTheList);
-            case 2 -> sale.change(it -> it.list().give(customer, quantity, STAFF));
+            case 0, 1 -> sale.changeOffer(this::changeTheList);
+            case 2 -> sale.change(item, it -> it.list().give(customer, quantity, STAFF));
             case 3 -> sale.changeShare(customer, LockedShare::decline);
-            case 4, 5, 6, 7 -> sale.changeShare(customer, it -> it.wish(random.nextInt(4)));
-            default -> sale.changeShare(customer, it -> take(it, customer, quantity));
+            case 4, 5, 6, 7 -> sale.changeShare(customer, it -> it.wish(item.id(), random.nextInt(4)));
+            default -> sale.changeShare(customer, it -> take(it, customer, withOtherWines(item, quantity)));
         };
     }
 
@@ -240,30 +269,33 @@ final class SaleWorld {
                 isClosedEarly = true;
                 yield sale.change(LockedSale::close);
             }
-            case 1 -> sale.change(it -> it.cancelling().delete(STAFF));
+            case 1 -> sale.items().size() > 1 ? Following.nothing() : sale.change(it -> it.cancelling().delete(STAFF));
             default -> sale.change(it -> it.cancelling().cancel("Corked."));
         };
     }
 
-    private void changeTheList(LockedSale locked) {
-        SequencedMap<CustomerId, Integer> list = new LinkedHashMap<>();
+    private void changeTheList(LockedOffer locked) {
+        SequencedMap<CustomerId, List<Integer>> list = new LinkedHashMap<>();
         for (int i = 0; i < CUSTOMERS; i++) {
-            list.put(customer(random.nextInt(CUSTOMERS)), random.nextInt(3));
+            list.put(customer(random.nextInt(CUSTOMERS)), random.ints(sale.items().size(), 0, 3).boxed().toList());
         }
-        locked.list().replace(list, STAFF);
+        boolean isRefused = new NewList(list).applyTo(locked, STAFF).isPresent();
+        require(
+                !isRefused || locked.items().stream().allMatch(it -> it.effects().log().isEmpty()),
+                "a part of a refused list was stored");
     }
 
-    private void askForMore(LockedSale locked) {
+    private void askForMore(LockedSale locked, SimulatedItem item) {
         var it = locked.current().plan();
         locked.planning()
                 .replan(
                         new SalePlan(
                                 it.name(),
-                                WINE,
-                                it.quantity() + 2,
+                                it.productId(),
+                                it.quantity() + (it.productId().equals(item.wine()) ? 2 : 0),
                                 it.price(),
                                 it.startsAt(),
-                                it.endsAt().plusSeconds(10),
+                                it.endsAt().plusSeconds(sale.items().size() == 1 ? 10 : 0),
                                 it.perCustomer(),
                                 false,
                                 null,
@@ -272,7 +304,7 @@ final class SaleWorld {
                                 Safeguards.NONE,
                                 null,
                                 List.of(),
-                                0,
+                                it.minimumBottles(),
                                 null));
     }
 
@@ -280,39 +312,49 @@ final class SaleWorld {
     private void shrink(LockedSale locked, int units) {
         var plan = locked.current().plan();
         if (random.nextBoolean() && !hasTill) {
-            broken += locked.planning().writeOff(units, "Dropped").isEmpty() ? units : 0;
+            if (locked.planning().writeOff(units, "Dropped").isEmpty()) {
+                writtenOff.merge(plan.productId(), units, Integer::sum);
+            }
         } else if (plan.quantity() > units) {
             locked.planning().replan(plan.withQuantity(plan.quantity() - units));
         }
     }
 
-    /// A customer without an order gets the share, whatever the others have done.
-    private void take(LockedShare locked, CustomerId customer, int quantity) {
+    /// A customer without an order gets the share, whatever the others have done, but no more than
+    /// the share and no less than the minimum.
+    private void take(LockedShare locked, CustomerId customer, Map<SaleId, Integer> wanted) {
+        boolean hasOrder =
+                sale.items().stream()
+                        .flatMap(it -> it.draws().stream())
+                        .anyMatch(it ->
+                                it.customerId().equals(customer)
+                                        && it.action() == Action.TAKEN
+                                        && it.state() != Draw.State.ENDED);
+        int all = sale.items().stream().mapToInt(it -> offered(it, customer)).sum();
         boolean isTheirs =
-                sale.current().offersShares(orders.now())
-                        && sale.shares().stream()
-                                .anyMatch(it ->
-                                        it.customerId().equals(customer)
-                                                && !it.removed()
-                                                && it.quantity() >= quantity)
-                        && sale.draws().stream()
-                                .noneMatch(it ->
-                                        it.customerId().equals(customer)
-                                                && it.action() == Action.TAKEN
-                                                && it.state() != Draw.State.ENDED);
-        var result = locked.take(quantity, null);
+                wanted.keySet().stream().allMatch(it -> wanted.get(it) <= offered(sale.item(it), customer))
+                        && wanted.values().stream().mapToInt(it -> it).sum() >= Math.min(all, sale.current().plan().minimumBottles());
+        var result = locked.take(wanted, null);
         require(
-                !isTheirs || result instanceof Placing.Placed,
-                customer + " was refused: " + result);
+                hasOrder || isTheirs == result instanceof Placing.Placed,
+                customer + " asked for " + wanted + ": " + result);
     }
 
-    private Following aStrangerOrders(int quantity) {
+    private int offered(SimulatedItem item, CustomerId customer) {
+        return item.shares().stream()
+                .filter(it -> it.customerId().equals(customer) && !it.removed())
+                .filter(_ -> item.current().offersShares(orders.now()))
+                .mapToInt(Share::quantity)
+                .sum();
+    }
+
+    private Following aStrangerOrders(ProductId wine, int quantity) {
         var id = new UUID(5, ++strangers);
         return orders.place(
                 Order.placed(
                         new OrderId(id),
                         new CustomerId(id),
-                        List.of(LineItem.ordered(WINE, quantity, null)),
+                        List.of(LineItem.ordered(wine, quantity, null)),
                         WhenOutOfStock.CANCEL,
                         Checkout.NONE,
                         null,
@@ -332,20 +374,20 @@ final class SaleWorld {
                                                 CancelReason.CUSTOMER_REQUEST, null)));
     }
 
-    private Following cancelOneUnit() {
-        var large = sale.orders().stream().filter(it -> it.units() > 1).toList();
+    private Following cancelOneUnit(SimulatedItem item) {
+        var large = item.orders().stream().filter(it -> it.units() > 1).toList();
         var why = new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
         return large.isEmpty()
                 ? Following.nothing()
                 : orders.change(
                         large.get(random.nextInt(large.size())).id(),
-                        it -> it.reductions().cancel(List.of(new OrderLine(WINE, 1)), why));
+                        it -> it.reductions().cancel(List.of(new OrderLine(item.wine(), 1)), why));
     }
 
     private void changed(Order order) {
         // A sale can place an order before it hears that the till has sold its units.
         require(
-                soldAtCounter > 0
+                order.lines().stream().anyMatch(it -> soldAtCounter.containsKey(it.productId()))
                         || order.saleId() == null
                         || order.status() != OrderStatus.STOCK_OUT,
                 order.id() + " did not get the units that it was promised");
@@ -355,92 +397,112 @@ final class SaleWorld {
         }
     }
 
-    private void nothingIsPromisedTwice() {
-        var current = sale.current();
+    private void afterTransaction() {
+        sale.items().forEach(this::nothingIsPromisedTwice);
+        var mails =
+                sale.notices().stream()
+                        .skip(noticesSeen)
+                        .filter(it -> !(it instanceof QueueEvent.WishNotGranted))
+                        .map(it -> List.of(it.customerId(), it.getClass()))
+                        .toList();
+        noticesSeen = sale.notices().size();
+        require(Set.copyOf(mails).size() == mails.size(), "a customer got a mail for each wine");
         require(
-                stock.gone() + stock.held() >= broken + soldAtCounter + stock.withOrders(),
+                sale.items().stream().map(it -> it.current().plan().endsAt()).distinct().count() == 1,
+                "the wines end at different times");
+    }
+
+    private int lost(SimulatedItem item) {
+        return writtenOff.getOrDefault(item.wine(), 0) + soldAtCounter.getOrDefault(item.wine(), 0);
+    }
+
+    private static int unitsOf(SimulatedItem item, Collection<Order> some) {
+        return some.stream()
+                .filter(it -> !it.status().isEnded())
+                .flatMap(it -> it.lines().stream())
+                .filter(it -> it.productId().equals(item.wine()))
+                .mapToInt(LineItem::quantity)
+                .sum();
+    }
+
+    private void nothingIsPromisedTwice(SimulatedItem item) {
+        var current = item.current();
+        require(
+                stock.gone(item.wine()) + stock.held(item.wine()) >= lost(item) + stock.withOrders(item.wine()),
                 "a broken unit is for sale");
 
         int promised = 0;
         boolean isWishOpen = false;
-        for (var share : sale.shares()) {
+        for (var share : item.shares()) {
             var customer = share.customerId();
-            int taken = sale.ordered(customer, OrderOrigin.SHARE);
-            int granted = sale.ordered(customer, OrderOrigin.WISH);
-            int given = sale.ordered(customer, OrderOrigin.STAFF);
+            int taken = item.ordered(customer, OrderOrigin.SHARE);
+            int granted = item.ordered(customer, OrderOrigin.WISH);
+            int given = item.ordered(customer, OrderOrigin.STAFF);
             require(
                     taken <= share.quantity() && granted <= share.wished(),
                     share + " has too much");
 
             promised += share.quantity() + given;
-            isWishOpen |= granted < share.wished() && !hasLapsed(customer);
+            isWishOpen |= granted < share.wished() && !hasLapsed(item, customer);
         }
         int quantity = current.plan().quantity();
         // The orders whose units the till has sold count until they have ended.
         require(
-                sale.unitsInOrders() <= quantity + current.shrinkage().taken(),
-                sale.unitsInOrders() + " units are ordered");
+                item.unitsInOrders() <= quantity + current.shrinkage().taken(),
+                item.unitsInOrders() + " units are ordered");
         require(
-                sale.pool.quantity() == 0 || sale.pool.quantity() == quantity,
-                "the pool has " + sale.pool.quantity());
-        for (var wish : sale.wishes()) {
+                sale.pool.quantity(item.id()) == 0 || sale.pool.quantity(item.id()) == quantity,
+                "the pool has " + sale.pool.quantity(item.id()));
+        for (var wish : item.wishes()) {
             require(
-                    sale.ordered(wish.customerId(), OrderOrigin.WISH) <= wish.quantity(),
+                    item.ordered(wish.customerId(), OrderOrigin.WISH) <= wish.quantity(),
                     wish + " has too much");
         }
         require(
                 current.status().isOver() || promised <= quantity,
                 promised + " units are promised");
+        var before = statuses.getOrDefault(item.id(), SaleStatus.SCHEDULED);
         boolean hasJustEnded =
                 current.status() == SaleStatus.RETURNING && before != current.status();
         boolean hadUnits = before != SaleStatus.SCHEDULED && before != SaleStatus.ALLOTTING;
-        isWishOpen |= !sale.lockNextWishes(1).isEmpty();
+        isWishOpen |= !item.lockNextWishes(1).isEmpty();
         require(
                 !hasJustEnded
                         || !hadUnits
                         || current.cancellation() != null
-                        || sale.unitsInOrders() >= quantity - current.shrinkage().lacking()
+                        || item.unitsInOrders() >= quantity - current.shrinkage().lacking()
                         || !isWishOpen,
                 "units left although they were wished for");
-        before = current.status();
+        statuses.put(item.id(), current.status());
     }
 
-    private boolean hasLapsed(CustomerId customer) {
-        return sale.draws().stream()
+    private boolean hasLapsed(SimulatedItem item, CustomerId customer) {
+        return item.draws().stream()
                 .anyMatch(it ->
                         it.customerId().equals(customer)
                                 && it.action() == Action.GRANTED
                                 && (it.state() == Draw.State.ENDED
-                                        || orders.get(it.orderId()).units() < it.ordered()));
+                                        || item.lineOf(orders.get(it.orderId())).quantity() < it.ordered()));
     }
 
-    private void nothingIsLost() {
-        require(isOver(), "it has not ended: " + sale.current());
-        int sold =
-                orders.all().stream()
-                        .filter(it -> !it.status().isEnded())
-                        .mapToInt(Order::units)
-                        .sum();
-        int kept =
-                sale.orders().stream()
-                        .filter(it -> !it.status().isEnded())
-                        .mapToInt(Order::units)
-                        .sum();
-        require(sale.unitsInOrders() == kept, "the sale counts units that its orders gave back");
-        require(stock.held() == 0, stock.held() + " units are still held");
+    private void nothingIsLost(SimulatedItem item) {
+        int sold = unitsOf(item, orders.all());
+        int kept = unitsOf(item, item.orders());
+        require(item.unitsInOrders() == kept, "the sale counts units that its orders gave back");
+        require(stock.held(item.wine()) == 0, stock.held(item.wine()) + " units are still held");
         require(
-                stock.gone() == sold + broken + soldAtCounter,
-                stock.gone() + " units are gone, " + sold + " sold, " + broken + " broken");
+                stock.gone(item.wine()) == sold + lost(item),
+                stock.gone(item.wine()) + " units are gone, " + sold + " sold, " + lost(item) + " lost");
     }
 
-    private void aCancellationLeavesNothing() {
-        if (sale.current().cancellation() != null) {
+    private void aCancellationLeavesNothing(SimulatedItem item) {
+        if (item.current().cancellation() != null) {
             var told =
                     sale.notices().stream()
                             .filter(it -> it instanceof QueueEvent.SaleCalledOff)
                             .map(QueueEvent::customerId)
                             .toList();
-            for (var order : sale.orders()) {
+            for (var order : item.orders()) {
                 require(order.status().isEnded(), order.id() + " has outlived its cancelled sale");
                 require(told.contains(order.customerId()), order.customerId() + " was not told");
             }
@@ -448,21 +510,21 @@ final class SaleWorld {
     }
 
     /// Mails with the same ticket would be taken for one.
-    private void everybodyWasTold() {
+    private void everybodyWasTold(SimulatedItem item) {
         var notices = sale.notices();
         long mails =
                 notices.stream()
-                        .map(it -> List.of(it.customerId(), it.ticket(), it.getClass()))
+                        .map(it -> List.of(it.saleId(), it.customerId(), it.ticket(), it.getClass()))
                         .distinct()
                         .count();
         require(mails == notices.size(), "two mails would be taken for one");
-        for (var share : sale.shares()) {
+        for (var share : item.shares()) {
             int told =
                     notices.stream()
                             .filter(it -> it.customerId().equals(share.customerId()))
-                            .reduce(0, SaleWorld::quantityAfter, (_, later) -> later);
+                            .reduce(0, (before, it) -> quantityAfter(item, before, it), (_, later) -> later);
             require(
-                    sale.current().offers().sentAt() == null
+                    item.current().offers().sentAt() == null
                             || share.removed()
                             || (isClosedEarly && told == 0)
                             || told == share.quantity(),
@@ -470,9 +532,9 @@ final class SaleWorld {
         }
     }
 
-    private static int quantityAfter(int before, QueueEvent notice) {
+    private static int quantityAfter(SimulatedItem item, int before, QueueEvent notice) {
         return switch (notice) {
-            case QueueEvent.AllocationOffered offer -> offer.quantity();
+            case QueueEvent.AllocationOffered offer -> offer.shares().stream().filter(it -> it.productId().equals(item.wine())).mapToInt(QueueEvent.OfferedShare::quantity).findAny().orElse(before);
             case QueueEvent.AllocationWithdrawn _ -> 0;
             default -> before;
         };

@@ -49,6 +49,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.test.util.ReflectionTestUtils;
+import com.winemall.order.orders.core.LineItem;
 import org.springframework.util.ReflectionUtils;
 
 /// The tables, timers and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
@@ -61,7 +62,7 @@ final class SimulatedOrders implements SimulatedService {
     private final SimulatedProvider provider;
     private final Consumer<Order> observer;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
-    private final Map<OrderId, Integer> unitsOrdered = new HashMap<>();
+    private final Map<OrderId, List<LineItem>> linesOrdered = new HashMap<>();
     private final Map<OrderId, Payment> payments = new LinkedHashMap<>();
     private final Map<OrderId, PaymentExtension> extensions = new LinkedHashMap<>();
     private final Map<ReductionId, Reduction> reductions = new LinkedHashMap<>();
@@ -350,7 +351,7 @@ final class SimulatedOrders implements SimulatedService {
                         locked.stream().map(SimulatedOrders::reread).toList(),
                         sources);
         rules.accept(batch);
-        batch.placedOrders().forEach(order -> unitsOrdered.put(order.id(), order.units()));
+        batch.placedOrders().forEach(order -> linesOrdered.put(order.id(), order.lines()));
         batch.placedOrders().forEach(this::store);
         batch.changedOrders().forEach(this::store);
         for (var payment : batch.changedPayments()) {
@@ -436,8 +437,8 @@ final class SimulatedOrders implements SimulatedService {
     }
 
     /// Returns the units with which the order was placed.
-    int unitsOrdered(Order order) {
-        return unitsOrdered.get(order.id());
+    int unitsOrdered(Order order, ProductId wine) {
+        return linesOrdered.get(order.id()).stream().filter(it -> it.productId().equals(wine)).mapToInt(LineItem::quantity).sum();
     }
 
     OrderTimes times() {

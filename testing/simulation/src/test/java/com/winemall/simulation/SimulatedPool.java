@@ -4,7 +4,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.sales.core.ReleasePools;
@@ -12,8 +11,11 @@ import com.winemall.order.sales.core.Sale;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /// What a release can rely on from `libs/first-come`, which has a model and tests of its own: the
@@ -23,10 +25,11 @@ final class SimulatedPool implements ReleasePools {
 
     private final SimulatedOrders orders;
     private final SimulatedSale sale;
-    private final Map<CustomerId, Integer> notStored = new LinkedHashMap<>();
+    private final Map<CustomerId, Map<SaleId, Integer>> notStored = new LinkedHashMap<>();
+    private final Map<SaleId, Integer> quantities = new HashMap<>();
+    private final Set<SaleId> closedItems = new HashSet<>();
     private Instant opensAt;
     private Instant closesAt;
-    private int quantity;
     private boolean isSettled;
     private int ids;
 
@@ -35,16 +38,20 @@ final class SimulatedPool implements ReleasePools {
         this.sale = sale;
     }
 
-    Following enter(CustomerId customer, int units) {
-        int taken = sale.unitsInOrders() + notStored.values().stream().mapToInt(it -> it).sum();
-        if (opensAt != null
-                && !orders.now().isBefore(opensAt)
-                && !isClosed()
-                && taken + units <= quantity
-                && !sale.hasLiveOrder(customer)) {
-            notStored.putIfAbsent(customer, units);
+    /// @param wanted units by the id of their item
+    Following enter(CustomerId customer, Map<SaleId, Integer> wanted, boolean acceptsFewer) {
+        Map<SaleId, Integer> admitted = new TreeMap<>(wanted);
+        admitted.replaceAll((item, units) -> sale.item(item).hasLiveOrder(customer) ? 0 : Math.min(units, free(item)));
+        admitted.values().removeIf(units -> units <= 0);
+        if (!admitted.isEmpty() && !orders.now().isBefore(opensAt) && (acceptsFewer || admitted.equals(wanted))) {
+            notStored.putIfAbsent(customer, admitted);
         }
         return Following.nothing();
+    }
+
+    private int free(SaleId item) {
+        int onTheirWay = notStored.values().stream().mapToInt(it -> it.getOrDefault(item, 0)).sum();
+        return isClosed(item) ? 0 : quantity(item) - taken(item) - onTheirWay;
     }
 
     /// Stores one admission with its order, or settles the pool.
@@ -52,17 +59,17 @@ final class SimulatedPool implements ReleasePools {
         if (!notStored.isEmpty()) {
             var customer = notStored.keySet().iterator().next();
             var release = sale.current();
-            int units = notStored.remove(customer);
-            if (sale.unitsInOrders() + units > quantity) {
+            var units = notStored.remove(customer);
+            if (units.keySet().stream().anyMatch(it -> taken(it) + units.get(it) > quantity(it))) {
                 // The pool has shrunk meanwhile, so PostgreSQL refuses the admission.
                 return Following.nothing();
             }
-            var line = LineItem.ordered(release.plan().productId(), units, null);
+            var lines = units.keySet().stream().map(it -> sale.item(it).current().line(units.get(it))).toList();
             return orders.place(
                     Order.ofSale(
                             new OrderId(new UUID(7, ++ids)),
                             customer,
-                            List.of(line),
+                            lines,
                             release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL),
                             orders.times(),
                             orders.now()));
@@ -74,8 +81,12 @@ final class SimulatedPool implements ReleasePools {
         return Following.nothing();
     }
 
-    int quantity() {
-        return quantity;
+    int quantity(SaleId item) {
+        return quantities.getOrDefault(item, 0);
+    }
+
+    private boolean isClosed(SaleId item) {
+        return isClosed() || closedItems.contains(item);
     }
 
     private boolean isClosed() {
@@ -87,40 +98,41 @@ final class SimulatedPool implements ReleasePools {
 
     @Override
     public void open(Sale release) {
-        if (opensAt != null) {
-            throw new Violation("the pool was opened twice");
+        if (quantities.put(release.id(), release.plan().quantity()) != null) {
+            throw new Violation("an item was added to the pool twice");
         }
-        opensAt = release.opensAt();
-        closesAt = release.plan().endsAt();
-        quantity = release.plan().quantity();
+        if (opensAt == null) {
+            opensAt = release.opensAt();
+            closesAt = release.plan().endsAt();
+        }
     }
 
     @Override
     public void grow(SaleId release, int moreUnits) {
-        quantity += moreUnits;
+        quantities.merge(release, moreUnits, Integer::sum);
     }
 
     @Override
     public boolean shrink(SaleId release, int fewerUnits) {
-        if (isClosed() || taken(release) > quantity - fewerUnits) {
+        if (isClosed(release) || taken(release) > quantity(release) - fewerUnits) {
             return false;
         }
-        quantity -= fewerUnits;
+        grow(release, -fewerUnits);
         return true;
     }
 
     @Override
     public boolean cut(SaleId release, int fewerUnits) {
-        if (isClosed()) {
+        if (isClosed(release)) {
             return false;
         }
-        quantity -= fewerUnits;
+        grow(release, -fewerUnits);
         return true;
     }
 
     @Override
     public int taken(SaleId release) {
-        return sale.unitsInOrders();
+        return sale.item(release).unitsInOrders();
     }
 
     @Override
@@ -134,7 +146,10 @@ final class SimulatedPool implements ReleasePools {
 
     @Override
     public void close(SaleId release) {
-        closesAt = orders.now();
+        closedItems.add(release);
+        if (closedItems.containsAll(quantities.keySet())) {
+            closesAt = orders.now();
+        }
     }
 
     @Override

@@ -50,6 +50,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import com.winemall.order.sales.core.Offer;
 import java.util.function.Predicate;
 
 /// The shop in which a [History] takes place. It has the same simulated services as a [World], but
@@ -174,7 +175,7 @@ final class SimulatedShop {
     SimulatedSale schedule(SaleKind kind, SalePlan plan) {
         var planned =
                 Sale.planned(new SaleId(new UUID(5, ++ids)), kind, plan, Leftover.FOR_SALE, now());
-        var sale = new SimulatedSale(network, orders, stock, planned, () -> {});
+        var sale = new SimulatedSale(network, orders, stock, new Offer(List.of(planned)), () -> {});
         sales.put(kind, sale);
         run(sale.change(LockedSale::schedule));
         return sale;
@@ -320,7 +321,7 @@ final class SimulatedShop {
         public Following handle(Message message) {
             return message instanceof AllotmentReply reply
                     ? sales.values().stream()
-                            .filter(it -> it.current().id().equals(reply.saleId()))
+                            .filter(it -> it.has(reply.saleId()))
                             .findAny()
                             .orElseThrow()
                             .handle(reply)

@@ -293,8 +293,9 @@ final class SimulatedStock implements SimulatedService {
     }
 
     /// The units that orders hold or have bought.
-    int withOrders() {
+    int withOrders(ProductId wine) {
         return holds.values().stream()
+                .filter(hold -> hold.productId().equals(wine))
                 .mapToInt(hold ->
                         switch (hold.state()) {
                             case State.Held _ -> hold.quantity();
@@ -310,7 +311,11 @@ final class SimulatedStock implements SimulatedService {
     }
 
     int held() {
-        return stocks.get(WINE).held();
+        return held(WINE);
+    }
+
+    int held(ProductId wine) {
+        return stocks.get(wine).held();
     }
 
     int onHand(ProductId wine) {
@@ -323,7 +328,11 @@ final class SimulatedStock implements SimulatedService {
 
     /// Units that were received and have left.
     int gone() {
-        return received.get(WINE) - onHand(WINE);
+        return gone(WINE);
+    }
+
+    int gone(ProductId wine) {
+        return received.get(wine) - onHand(wine);
     }
 
     private Instant now() {

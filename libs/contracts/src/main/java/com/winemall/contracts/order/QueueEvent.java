@@ -7,9 +7,13 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// An event of a customer's place in the queue of a sale event, or on the list of an allocation.
+///
+/// `wine` is the title of the wine that an event is about. It is absent if that is not known, or if
+/// the event is about several wines.
 public sealed interface QueueEvent extends Message {
 
     SaleId saleId();
@@ -21,10 +25,6 @@ public sealed interface QueueEvent extends Message {
     long ticket();
 
     String eventName();
-
-    /// The title of the wine. It comes with the allotment, so it is absent while the sender knows
-    /// of none.
-    @Nullable LocalizedText wine();
 
     @Override
     default String key() {
@@ -73,9 +73,8 @@ public sealed interface QueueEvent extends Message {
 
     /// Units of an allocation are the customer's until a time. Sent again for another quantity.
     ///
-    /// @param quantity 0 if the customer can only wish for some
-    /// @param price of one unit in minor units
-    /// @param packSize the bottles in one unit; absent for single bottles
+    /// @param shares one for each wine that is on offer to the customer
+    /// @param minimumBottles that the customer's order must have; absent if there is no minimum
     /// @param message the merchant's words about the offer, if there are any
     @WireName("AllocationOffered")
     record AllocationOffered(
@@ -83,33 +82,47 @@ public sealed interface QueueEvent extends Message {
             CustomerId customerId,
             long ticket,
             String eventName,
-            int quantity,
-            long price,
+            List<OfferedShare> shares,
+            @Nullable Integer minimumBottles,
             Instant until,
             Instant at,
-            @Nullable LocalizedText wine,
-            @Nullable Integer packSize,
-            ProductId productId,
             @Nullable String message)
-            implements QueueEvent {}
+            implements QueueEvent {
+        public AllocationOffered {
+            shares = List.copyOf(shares);
+        }
+    }
 
     /// The time to decide ends soon, and the customer has not.
     ///
-    /// @param price of one unit in minor units
-    /// @param packSize the bottles in one unit; absent for single bottles
+    /// @param minimumBottles that the customer's order must have; absent if there is no minimum
     @WireName("AllocationEnding")
     record AllocationEnding(
             SaleId saleId,
             CustomerId customerId,
             long ticket,
             String eventName,
+            List<OfferedShare> shares,
+            @Nullable Integer minimumBottles,
+            Instant until,
+            Instant at)
+            implements QueueEvent {
+        public AllocationEnding {
+            shares = List.copyOf(shares);
+        }
+    }
+
+    /// A customer's share of one wine of an allocation.
+    ///
+    /// @param quantity 0 if the customer can only wish for some
+    /// @param price of one unit in minor units
+    /// @param packSize the bottles in one unit; absent for single bottles
+    record OfferedShare(
+            ProductId productId,
+            @Nullable LocalizedText wine,
             int quantity,
             long price,
-            Instant until,
-            Instant at,
-            @Nullable LocalizedText wine,
-            @Nullable Integer packSize)
-            implements QueueEvent {}
+            @Nullable Integer packSize) {}
 
     /// The merchant has taken the customer off the list of an allocation.
     @WireName("AllocationWithdrawn")

@@ -59,16 +59,21 @@ class PublishedFacts {
         return new AuditFacts(
                 "due-offers",
                 """
-                select id,
-                       (select max(at) from allocation_log
-                        where allocation_id = sale.id and action in ('OPENED', 'LISTED')) as since,
-                       array(select 'ALLOCATION_OFFERED ' || customer_id from allocation_share
-                             where allocation_id = sale.id and quantity > 0 and not removed and not declined)
+                select offer_id as id, max(changed.at) as since,
+                       array(select distinct 'ALLOCATION_OFFERED ' || customer_id
+                             from allocation_share join sale item on item.id = allocation_id
+                             where item.offer_id = sale.offer_id
+                               and item.status = 'OPEN' and item.offered_at is not null
+                               and allocation_share.quantity > 0 and not removed and not declined)
                            as items
                 from sale
-                where id > :after and (:all or id = any(:ids::uuid[]))
+                cross join lateral (
+                    select max(at) as at from allocation_log
+                    where allocation_id = sale.id and action in ('OPENED', 'LISTED')) as changed
+                where offer_id > :after and (:all or offer_id = any(:ids::uuid[]))
                   and status = 'OPEN' and offered_at > now() - interval '30 days'
-                order by id
+                group by offer_id
+                order by offer_id
                 limit :limit
                 """);
     }

@@ -31,6 +31,8 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import java.util.Collections;
+import com.winemall.order.sales.core.Offer;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -65,25 +67,48 @@ class AllocationController {
     @GetMapping("/me")
     List<OwnAllocation> mine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
-                .flatMap(id -> own(sales.find(id).orElseThrow(), caller.id()))
+                .flatMap(id -> own(sales.findOffer(id).orElseThrow(), caller.id()))
                 .toList();
     }
 
-    private Stream<OwnAllocation> own(Sale allocation, CustomerId customer) {
-        var holdings = sales.recordsOf(allocation.id()).holdingsOf(customer);
-        var plan = allocation.plan();
-        return holdings.shares().stream()
-                .map(share ->
-                        new OwnAllocation(
-                                allocation.id(),
-                                plan.name(),
-                                plan.productId(),
-                                Objects.requireNonNull(plan.price()),
-                                plan.endsAt(),
-                                stage(allocation),
-                                plan.message(),
-                                allocation.cancellationMessage(),
-                                ShareView.of(share, holdings), null, null));
+    private Stream<OwnAllocation> own(Offer offer, CustomerId customer) {
+        var items =
+                offer.items().stream()
+                        .filter(it -> it.offers().sentAt() != null)
+                        .flatMap(it -> ownItem(it, customer))
+                        .toList();
+        if (items.isEmpty()) {
+            return Stream.empty();
+        }
+        var first = items.getFirst();
+        var plan = offer.first().plan();
+        return Stream.of(
+                new OwnAllocation(
+                        offer.id(),
+                        plan.name(),
+                        first.productId(),
+                        first.price(),
+                        plan.endsAt(),
+                        Collections.min(items.stream().map(OwnItem::status).toList()),
+                        plan.message(),
+                        items.stream().allMatch(it -> it.calledOff() != null) ? first.calledOff() : null,
+                        first.share(),
+                        plan.minimumBottles() == 0 ? null : plan.minimumBottles(),
+                        items));
+    }
+
+    private Stream<OwnItem> ownItem(Sale item, CustomerId customer) {
+        var holdings = sales.recordsOf(item.id()).holdingsOf(customer);
+        if (holdings.shareOf(customer) == null) {
+            return Stream.empty();
+        }
+        return Stream.of(
+                new OwnItem(
+                        item.plan().productId(),
+                        Objects.requireNonNull(item.plan().price()),
+                        stage(item),
+                        item.cancellationMessage(),
+                        ShareView.of(customer, holdings)));
     }
 
     private Stage stage(Sale allocation) {
@@ -100,14 +125,14 @@ class AllocationController {
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
         return PageOf.of(
-                        sales.page(
+                        sales.offersOf(sales.page(
                                 SaleKind.ALLOCATION,
                                 paging.after(),
                                 paging.offset(),
-                                paging.size()),
+                                paging.size())),
                         paging,
                         () -> sales.count(SaleKind.ALLOCATION))
-                .map(allocation -> AllocationView.of(allocation, null));
+                .map(allocation -> AllocationView.of(allocation, _ -> null));
     }
 
     @Operation(summary = "Get an allocation")
@@ -119,18 +144,21 @@ class AllocationController {
     @Operation(summary = "Choose where the rest of an allocation goes")
     @PutMapping("/{id}/leftover")
     AllocationView choose(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody Leftover body) {
-        var allocation = known.item(known.allocation(id).id().value(), productId);
+        var allocation = KnownSales.itemOf(known.allocation(id), productId);
         var leftover = known.requireValid(body, allocation.plan(), "");
-        return view(views.done(id, running.choose(allocation.id(), leftover)));
+        views.done(id, running.choose(allocation.id(), leftover));
+        return one(id);
     }
 
-    private AllocationView view(Sale allocation) {
-        return AllocationView.of(allocation, sales.recordsOf(allocation.id()).holdings());
+    private AllocationView view(Offer allocation) {
+        return AllocationView.of(allocation, item -> sales.recordsOf(item).holdings());
     }
 
     /// @param price of one unit in minor units
     /// @param message the merchant's words about the offer
     /// @param calledOff the merchant's message, if the allocation was cancelled
+    /// @param items the wines that were offered to the customer; the other fields about a wine are
+    ///   those of the first one
     record OwnAllocation(
             SaleId eventId,
             String name,

@@ -13,9 +13,12 @@ import com.winemall.order.sales.web.AllocationStatus;
 import com.winemall.settings.OfferedWay;
 import java.time.Instant;
 import java.util.List;
+import java.util.Collections;
+import java.util.function.Function;
+import com.winemall.order.sales.core.Offer;
 import org.jspecify.annotations.Nullable;
 
-/// An allocation as staff see it.
+/// An allocation as staff see it. Its fields about a wine are those of the first item.
 ///
 /// @param message the merchant's words in its offers
 /// @param waysToPay absent for the shop's ways
@@ -39,22 +42,32 @@ record AllocationView(
         @Nullable Integer minimumBottles,
         @Nullable List<AllocationItem> items) {
 
-    static AllocationView of(Sale allocation, @Nullable Holdings holdings) {
-        var plan = allocation.plan();
+    /// @param holdings reads an item's list, or returns null to leave out the totals
+    static AllocationView of(Offer offer, Function<SaleId, @Nullable Holdings> holdings) {
+        var items = offer.items().stream().map(it -> AllocationItem.of(it, holdings.apply(it.id()))).toList();
+        var first = items.getFirst();
+        var plan = offer.first().plan();
         return new AllocationView(
-                allocation.id(),
+                offer.id(),
                 plan.name(),
-                plan.productId(),
-                plan.quantity(),
-                plan.price(),
+                first.productId(),
+                first.quantity(),
+                first.price(),
                 plan.startsAt(),
                 plan.endsAt(),
-                allocation.leftover(),
+                first.leftover(),
                 plan.message(),
                 plan.waysToPay(),
-                AllocationStatus.of(allocation),
-                allocation.missing() > 0 ? allocation.available() : null,
-                holdings == null ? null : AllocationTotals.of(allocation, holdings), null, null);
+                statusOf(items.stream().map(AllocationItem::status).toList()),
+                first.available(),
+                first.totals(),
+                plan.minimumBottles() == 0 ? null : plan.minimumBottles(),
+                items);
+    }
+
+    /// An offer is open if one of its wines is, and otherwise as far as its slowest wine.
+    private static AllocationStatus statusOf(List<AllocationStatus> ofItems) {
+        return ofItems.contains(AllocationStatus.OPEN) ? AllocationStatus.OPEN : Collections.min(ofItems);
     }
 
     /// One wine of an allocation.
@@ -66,7 +79,20 @@ record AllocationView(
             AllocationStatus status,
             @Nullable Integer available,
             @Nullable String calledOff,
-            @Nullable AllocationTotals totals) {}
+            @Nullable AllocationTotals totals) {
+
+        static AllocationItem of(Sale item, @Nullable Holdings holdings) {
+            return new AllocationItem(
+                    item.plan().productId(),
+                    item.plan().quantity(),
+                    item.plan().price(),
+                    item.leftover(),
+                    AllocationStatus.of(item),
+                    item.missing() > 0 ? item.available() : null,
+                    item.cancellationMessage(),
+                    holdings == null ? null : AllocationTotals.of(item, holdings));
+        }
+    }
 
     /// The totals of an allocation. They count units, except for `customers`, and leave out orders
     /// that have ended.

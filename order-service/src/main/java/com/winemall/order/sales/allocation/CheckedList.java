@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import com.winemall.order.sales.core.NewList;
 import org.jspecify.annotations.Nullable;
 
 /// A merchant's list, with the member of each row or what is wrong with it.
@@ -49,8 +50,8 @@ record CheckedList(List<CheckedRow> rows) {
                     new CheckedRow(
                             row.number(),
                             row.email(),
-                            row.quantity(),
-                            null,
+                            row.quantities().isEmpty() ? null : row.quantities().getFirst(),
+                            row.quantities().isEmpty() ? null : row.quantities(),
                             member == null ? null : member.id(),
                             member == null ? null : member.name(),
                             fault(row, member, seen.add(key(row.email())))));
@@ -75,22 +76,22 @@ record CheckedList(List<CheckedRow> rows) {
         if (!isNew) {
             return Fault.REPEATED;
         }
-        var quantity = row.quantity();
-        return quantity == null || quantity < 0 || quantity > SalePlan.PER_CUSTOMER_MAX
+        var units = row.quantities();
+        return units.isEmpty() || units.stream().anyMatch(it -> it < 0 || it > SalePlan.PER_CUSTOMER_MAX)
                 ? Fault.NO_QUANTITY
                 : null;
     }
 
     /// @throws ProblemException with all rows that are wrong
-    SequencedMap<CustomerId, Integer> quantities() {
+    NewList toList() {
         List<InvalidRow> errors = new ArrayList<>();
-        SequencedMap<CustomerId, Integer> quantities = new LinkedHashMap<>();
+        SequencedMap<CustomerId, List<Integer>> quantities = new LinkedHashMap<>();
         for (var row : rows) {
             var fault = row.fault();
             if (fault == null) {
                 quantities.put(
                         Objects.requireNonNull(row.customerId()),
-                        Objects.requireNonNull(row.quantity()));
+                        Objects.requireNonNull(row.quantities()));
             } else {
                 errors.add(new InvalidRow(row.row(), fault.field, fault.message));
             }
@@ -98,13 +99,13 @@ record CheckedList(List<CheckedRow> rows) {
         if (!errors.isEmpty()) {
             throw invalid(errors);
         }
-        return quantities;
+        return new NewList(quantities);
     }
 
     /// @param index in [#rows]
-    ProblemException lessThanTaken(int index, int taken) {
+    ProblemException lessThanTaken(int index, int item, int taken) {
         var message = "must be at least " + taken + ", which the customer has taken";
-        return invalid(List.of(new InvalidRow(rows.get(index).row(), "quantity", message)));
+        return invalid(List.of(new InvalidRow(rows.get(index).row(), ListFile.numbered("quantity", item), message)));
     }
 
     private static ProblemException invalid(List<InvalidRow> errors) {
@@ -115,12 +116,14 @@ record CheckedList(List<CheckedRow> rows) {
     }
 
     /// @param row from 1
+    /// @param quantity of the first wine
+    /// @param quantities of all wines, in the order of the offer
     /// @param fault absent if the row can be used
     record CheckedRow(
             int row,
             String email,
             @Nullable Integer quantity,
-            @Nullable List<@Nullable Integer> quantities,
+            @Nullable List<Integer> quantities,
             @Nullable CustomerId customerId,
             @Nullable String name,
             @Nullable Fault fault) {}
@@ -130,7 +133,7 @@ record CheckedList(List<CheckedRow> rows) {
         NO_MEMBER("email", "must be the address of a member"),
         NOT_CONFIRMED("email", "must have been confirmed by the member"),
         REPEATED("email", "must not be in an earlier row"),
-        NO_QUANTITY("quantity", "must be one whole number from 0 to 999");
+        NO_QUANTITY("quantity", "must be one whole number from 0 to 999 for each wine");
 
         final String field;
         final String message;

@@ -65,6 +65,12 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import com.winemall.order.sales.core.NewList;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.stream.IntStream;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.core.Offer;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// The list of an allocation, for staff. Members are looked up before a transaction begins.
@@ -74,8 +80,8 @@ class ListController {
 
     private static final String CSV = "text/csv";
     private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
-    private static final String HEADER =
-            "email,name,quantity,taken,declined,wished,granted,given,paid";
+    private static final List<String> COLUMNS_OF_A_WINE =
+            List.of("quantity", "taken", "declined", "wished", "granted", "given", "paid");
 
     private final Allocations allocations;
     private final Sales sales;
@@ -123,44 +129,73 @@ class ListController {
     /// Returns each customer's share and orders, in the order of the list.
     @GetMapping
     List<ListedShare> shares(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, HttpServletRequest request) {
-        var holdings = sales.recordsOf(known.allocation(id).id()).holdings();
-        var people = byId(holdings.shares().stream().map(Share::customerId).toList(), request);
-        return holdings.shares().stream()
-                .map(share -> {
-                    var member = people.get(share.customerId());
+        var offer = known.allocation(id);
+        return listed(offer, indexOf(offer, productId), request);
+    }
+
+    /// @param shown the index of the item whose fields each row has at its top
+    private List<ListedShare> listed(Offer offer, int shown, HttpServletRequest request) {
+        var lists = offer.items().stream().map(it -> sales.recordsOf(it.id()).holdings()).toList();
+        // The list of a wine that was called off no longer follows the merchant's changes.
+        var customers =
+                IntStream.range(0, lists.size())
+                        .filter(i -> i == shown || offer.items().get(i).cancellation() == null)
+                        .boxed()
+                        .sorted(Comparator.comparing(i -> offer.items().get(i).cancellation() != null))
+                        .flatMap(i -> lists.get(i).shares().stream())
+                        .map(Share::customerId)
+                        .distinct()
+                        .toList();
+        var people = byId(customers, request);
+        return customers.stream()
+                .map(customer -> {
+                    var member = people.get(customer);
+                    var items = lists.stream().map(it -> ShareView.of(customer, it)).toList();
                     return new ListedShare(
-                            share.customerId(),
+                            customer,
                             member == null ? null : member.email(),
                             member == null ? null : member.name(),
-                            ShareView.of(share, holdings), null);
+                            items.get(shown),
+                            items);
                 })
                 .toList();
+    }
+
+    private static int indexOf(Offer offer, @Nullable UUID productId) {
+        return offer.items().indexOf(KnownSales.itemOf(offer, productId));
     }
 
     @Operation(summary = "Get the list of an allocation")
     @GetMapping(produces = CSV)
     ResponseEntity<StreamingResponseBody> download(
             @PathVariable UUID id, HttpServletRequest request) {
-        var rows = shares(id, null, request);
+        var offer = known.allocation(id);
+        var rows = listed(offer, 0, request);
+        var header = new StringBuilder("email,name");
+        for (int item = 0; item < offer.items().size(); item++) {
+            for (var column : COLUMNS_OF_A_WINE) {
+                header.append(',').append(ListFile.numbered(column, item));
+            }
+        }
         return CsvWriter.download(
                 "allocation.csv",
                 out -> {
-                    var file = new CsvWriter(out, HEADER);
+                    var file = new CsvWriter(out, header.toString());
                     for (var row : rows) {
-                        var share = row.share();
-                        file.row(
-                                row.email(),
-                                row.name(),
-                                share.quantity(),
-                                share.taken(),
-                                share.declined(),
-                                share.wished(),
-                                share.granted(),
-                                share.given(),
-                                share.paid());
+                        file.row(cells(row).toArray());
                     }
                     file.flush();
                 });
+    }
+
+    private static List<Object> cells(ListedShare row) {
+        List<Object> cells = new ArrayList<>();
+        cells.add(Objects.toString(row.email(), ""));
+        cells.add(Objects.toString(row.name(), ""));
+        for (var it : Objects.requireNonNull(row.items())) {
+            Collections.addAll(cells, it.quantity(), it.taken(), it.declined(), it.wished(), it.granted(), it.given(), it.paid());
+        }
+        return cells;
     }
 
     @Operation(summary = "Replace the list of an allocation")
@@ -170,15 +205,16 @@ class ListController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @RequestBody List<@Nullable NewShare> body) {
+        var offer = known.allocation(id);
         List<ListFile.Row> rows = new ArrayList<>();
         for (var share : body) {
             rows.add(
                     new ListFile.Row(
                             rows.size() + 1,
                             share == null ? "" : Objects.toString(share.email(), "").strip(),
-                            share == null ? null : share.quantity()));
+                            share == null ? List.of() : share.unitsOf(offer.items().size())));
         }
-        return set(id, check(id, rows, request), caller);
+        return set(offer, check(rows, request), caller);
     }
 
     @PutMapping(consumes = {CSV, FILE})
@@ -188,11 +224,12 @@ class ListController {
             @PathVariable UUID id,
             ColumnChoice choice,
             @RequestBody byte[] file) {
-        var rows = read(file, choice);
+        var offer = known.allocation(id);
+        var rows = read(offer, file, choice);
         if (rows.isEmpty()) {
             throw ProblemException.invalid("body", "must have a row with an address");
         }
-        return set(id, check(id, rows, request), caller);
+        return set(offer, check(rows, request), caller);
     }
 
     @Operation(summary = "Show the columns of a file for an allocation")
@@ -200,8 +237,7 @@ class ListController {
             path = "/columns",
             consumes = {CSV, FILE})
     FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
-        known.allocation(id);
-        return choices.preview(ListFile.LAYOUT, Sheets.read(file), choice);
+        return choices.preview(ListFile.of(known.allocation(id)).layout(), Sheets.read(file), choice);
     }
 
     /// Shows how a file would be read, and which member each row names. It changes nothing of the
@@ -215,48 +251,60 @@ class ListController {
             @PathVariable UUID id,
             ColumnChoice choice,
             @RequestBody byte[] file) {
-        return check(id, read(file, choice), request);
+        return check(read(known.allocation(id), file, choice), request);
     }
 
-    private List<ListFile.Row> read(byte[] file, ColumnChoice choice) {
-        return ListFile.rows(
+    private List<ListFile.Row> read(Offer offer, byte[] file, ColumnChoice choice) {
+        var list = ListFile.of(offer);
+        return list.rows(
                 Sheets.read(file),
                 table -> {
-                    var mapped = choices.read(ListFile.LAYOUT, table, choice);
+                    var mapped = choices.read(list.layout(), table, choice);
                     choices.remember(mapped);
                     return mapped;
                 });
     }
 
-    private CheckedList check(UUID id, List<ListFile.Row> rows, HttpServletRequest request) {
-        known.allocation(id);
+    private CheckedList check(List<ListFile.Row> rows, HttpServletRequest request) {
         return CheckedList.of(rows, emails -> members.withEmails(emails, authorization(request)));
     }
 
-    private AllocationView set(UUID id, CheckedList list, Caller caller) {
-        var quantities = list.quantities();
-        return change(
-                id,
-                locked -> {
-                    var refusal = locked.list().replace(quantities, caller.name()).orElse(null);
-                    if (refusal instanceof Refusal.LessThanTaken(int row, int taken)) {
-                        throw list.lessThanTaken(row, taken);
-                    }
-                    if (refusal != null) {
-                        throw views.problem(locked.current(), refusal);
-                    }
-                    return AllocationView.of(locked.current(), locked.list().holdings());
-                });
+    private AllocationView set(Offer offer, CheckedList checked, Caller caller) {
+        var list = checked.toList();
+        return changes.changeOffer(
+                        offer.id(),
+                        locked -> {
+                            if (!wines(locked.current()).equals(wines(offer))) {
+                                throw new ProblemException(
+                                        SaleProblem.WRONG_STATUS, "The wines of the allocation have just changed");
+                            }
+                            var refused = list.applyTo(locked, caller.name());
+                            if (refused.isPresent()) {
+                                throw problem(locked.current(), checked, refused.get());
+                            }
+                            return AllocationView.of(locked.current(), item -> locked.item(item).list().holdings());
+                        })
+                .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
 
-    private <R> R change(UUID id, Function<LockedSale, R> rule) {
-        return changes.change(known.allocation(id).id(), rule)
+    private static List<ProductId> wines(Offer offer) {
+        return offer.items().stream().map(it -> it.plan().productId()).toList();
+    }
+
+    private ProblemException problem(Offer offer, CheckedList list, NewList.RefusedColumn column) {
+        return column.why() instanceof Refusal.LessThanTaken(int row, int taken)
+                ? list.lessThanTaken(row, column.index(), taken)
+                : views.problem(offer.items().get(column.index()), column.why());
+    }
+
+    private <R> R change(UUID id, @Nullable UUID productId, Function<LockedSale, R> rule) {
+        return changes.change(KnownSales.itemOf(known.allocation(id), productId).id(), rule)
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// Suggests a list from what customers have bought. It changes nothing.
     ///
-    /// @param perCustomer the most that one customer gets
+    /// @param perCustomer the most that one customer gets of each wine
     @Operation(summary = "Suggest a list from what customers have bought")
     @GetMapping("/suggestion")
     SuggestedList suggest(
@@ -266,27 +314,32 @@ class ListController {
             @RequestParam(defaultValue = "24") @Min(1) @Max(120) int months,
             @RequestParam(defaultValue = "6") @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX)
                     int perCustomer) {
-        var allocation = known.allocation(id);
-        int units =
-                allocation.plan().quantity() - sales.recordsOf(allocation.id()).holdings().given();
+        var offer = known.allocation(id);
+        int shown = indexOf(offer, productId);
+        var units =
+                offer.items().stream()
+                        .map(it -> it.plan().quantity() - sales.recordsOf(it.id()).holdings().given())
+                        .toList();
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
         var people = byId(all.stream().map(Buyers.Buyer::customerId).toList(), request);
         people.values().removeIf(member -> !member.emailConfirmed());
         var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
 
-        var shares = Suggestion.divide(units, confirmed, perCustomer);
+        var columns = units.stream().map(it -> Suggestion.divide(it, confirmed, perCustomer)).toList();
         List<SuggestedShare> rows = new ArrayList<>();
-        for (int i = 0; i < shares.length && shares[i] > 0; i++) {
-            var member = Objects.requireNonNull(people.get(confirmed.get(i).customerId()));
-            rows.add(
-                    new SuggestedShare(
-                            member.email(), member.name(), shares[i], null, confirmed.get(i).spent()));
+        for (var buyer : confirmed) {
+            var shares = columns.stream().map(it -> it[rows.size()]).toList();
+            if (Collections.max(shares) == 0) {
+                break;
+            }
+            var member = Objects.requireNonNull(people.get(buyer.customerId()));
+            rows.add(new SuggestedShare(member.email(), member.name(), shares.get(shown), shares, buyer.spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"
                                 + " refunds; at most %d each")
-                        .formatted(units, months, perCustomer);
+                        .formatted(units.get(shown), months, perCustomer);
         return new SuggestedList(rule, rows);
     }
 
@@ -316,11 +369,12 @@ class ListController {
         return idempotency.once(
                 caller,
                 request,
-                body,
+                productId == null ? body : List.of(productId, body),
                 () -> {
                     var draw =
                             change(
                                     id,
+                                    productId,
                                     it ->
                                             views.placed(
                                                     it.current(),
@@ -339,7 +393,7 @@ class ListController {
     @GetMapping("/log")
     PageOf<LoggedAction> log(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
         paging.refuseAfter();
-        var allocation = known.allocation(id);
+        var allocation = KnownSales.itemOf(known.allocation(id), productId);
         return PageOf.of(
                 allocations.log(allocation.id(), paging.offset(), paging.size()),
                 paging,
@@ -360,7 +414,24 @@ class ListController {
     /// error names its row.
     ///
     /// @param quantity 0 for a customer who can only wish
-    record NewShare(String email, @Nullable Integer quantity, @Nullable List<@Nullable Integer> quantities) {}
+    /// @param quantities in place of `quantity`: one for each wine, in the order of the offer
+    record NewShare(String email, @Nullable Integer quantity, @Nullable List<@Nullable Integer> quantities) {
+
+        /// Returns an empty list unless the row has exactly one number for each wine.
+        List<Integer> unitsOf(int wines) {
+            if (quantities == null) {
+                return quantity != null && wines == 1 ? List.of(quantity) : List.of();
+            }
+            List<Integer> units = new ArrayList<>();
+            for (var ofWine : quantities) {
+                if (ofWine == null) {
+                    return List.of();
+                }
+                units.add(ofWine);
+            }
+            return units.size() == wines ? units : List.of();
+        }
+    }
 
     record NewGrant(
             @NotBlank @Size(max = 254) String email,
@@ -368,6 +439,7 @@ class ListController {
             implements StrictBody {}
 
     /// @param email absent for a former customer
+    /// @param items one for each wine, in the order of the offer
     record ListedShare(
             CustomerId customerId,
             @Nullable String email,

@@ -5,13 +5,16 @@ import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.Sheets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import com.winemall.order.sales.core.Offer;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/// The list of an allocation as staff upload, paste or type it. Its titles are optional.
+/// The list of an allocation as staff upload, paste or type it. It has a column for each wine,
+/// and its titles are optional.
 final class ListFile {
 
     private static final String EMAIL = "email";
@@ -22,30 +25,81 @@ final class ListFile {
 
     /// No field is required, because [CheckedList] names each row that lacks a value. That also
     /// covers an address with lost letters, which is not a valid one.
-    static final ImportLayout LAYOUT =
-            ImportLayout.of(
-                            "allocation",
-                            ImportField.optional(EMAIL, "Email address", "이메일", "이메일 주소")
-                                    .recognisedBy(ListFile::isAddress),
-                            ImportField.optional(
-                                            QUANTITY, "Qty", "Bottles", "수량", "병", "병 수", "배정 수량")
-                                    .recognisedWithoutTitlesBy(COUNT.asMatchPredicate()))
-                    .checkingLostLettersByRow();
+    private static final ImportField ADDRESS =
+            ImportField.optional(EMAIL, "Email address", "이메일", "이메일 주소").recognisedBy(ListFile::isAddress);
 
-    private ListFile() {}
+    static final ListFile OF_ONE_WINE =
+            new ListFile(
+                    "allocation",
+                    List.of(
+                            ImportField.optional(QUANTITY, "Qty", "Bottles", "수량", "병", "병 수", "배정 수량")
+                                    .recognisedWithoutTitlesBy(COUNT.asMatchPredicate())));
 
-    /// @param chooseColumns finds the columns of [#LAYOUT] in the rows of a table
-    static List<Row> rows(
-            List<Sheets.Row> file, Function<List<Sheets.Row>, MappedFile> chooseColumns) {
-        var table = chooseColumns.apply(file.stream().filter(it -> !isTyped(it)).toList());
-        Map<Integer, Row> rows = new TreeMap<>();
-        table.allRows()
-                .forEach(it ->
-                        rows.put(
-                                it.number(),
-                                new Row(it.number(), it.get(EMAIL), quantity(it.get(QUANTITY)))));
-        file.stream().filter(ListFile::isTyped).forEach(it -> rows.put(it.number(), typed(it)));
-        return List.copyOf(rows.values());
+    private final ImportLayout layout;
+    private final List<String> wines;
+
+    ListFile(String name, List<ImportField> quantities) {
+        var fields = Stream.concat(Stream.of(ADDRESS), quantities.stream()).toArray(ImportField[]::new);
+        layout = ImportLayout.of(name, fields).checkingLostLettersByRow();
+        wines = quantities.stream().map(ImportField::name).toList();
+    }
+
+    /// The columns of several wines are also found by the wines' titles. A choice of columns is
+    /// remembered only for the same wines in the same order.
+    static ListFile of(Offer offer) {
+        if (offer.items().size() == 1) {
+            return OF_ONE_WINE;
+        }
+        var name = new StringBuilder("allocation");
+        List<ImportField> quantities = new ArrayList<>();
+        for (var item : offer.items()) {
+            var wine = item.wine();
+            var titles = wine == null ? new String[0] : wine.byLanguage().values().toArray(String[]::new);
+            quantities.add(ImportField.optional(numbered(QUANTITY, quantities.size()), titles));
+            name.append('/').append(item.plan().productId());
+        }
+        return new ListFile(name.toString(), quantities);
+    }
+
+    /// Names the column of an item: `quantity`, `quantity2`, and so on.
+    ///
+    /// @param item from 0
+    static String numbered(String field, int item) {
+        return item == 0 ? field : field + (item + 1);
+    }
+
+    ImportLayout layout() {
+        return layout;
+    }
+
+    /// @param chooseColumns finds the columns of the [#layout] in the rows of a table
+    List<Row> rows(List<Sheets.Row> file, Function<List<Sheets.Row>, MappedFile> chooseColumns) {
+        var pasted = file.stream().filter(it -> !isTyped(it)).toList();
+        var table = chooseColumns.apply(pasted);
+        boolean isInOrder =
+                wines.size() > 1 && table.fingerprint().isEmpty() && wines.stream().noneMatch(table::has);
+        var rows =
+                isInOrder
+                        ? pasted.stream().map(this::inOrder)
+                        : table.allRows().stream().map(it -> mapped(it, table));
+        return Stream.concat(rows, file.stream().filter(ListFile::isTyped).map(this::typed))
+                .sorted(Comparator.comparingInt(Row::number))
+                .toList();
+    }
+
+    private Row mapped(MappedFile.Row row, MappedFile table) {
+        var cells = wines.stream().filter(table::has).map(row::get).toList();
+        return new Row(row.number(), row.get(EMAIL), quantities(cells));
+    }
+
+    /// Without titles, the columns of the wines follow the address, in the order of the offer.
+    private Row inOrder(Sheets.Row row) {
+        var address = row.cells().stream().filter(ListFile::isAddress).findFirst().orElse("");
+        int first = row.cells().indexOf(address) + 1;
+        int end = first + wines.size();
+        var further = row.cells().stream().skip(end).filter(COUNT.asMatchPredicate());
+        var cells = Stream.concat(IntStream.range(first, end).mapToObj(row::cell), further);
+        return new Row(row.number(), address, quantities(cells.toList()));
     }
 
     /// Staff cannot type a tab into the form, so a row that they add below pasted ones has the
@@ -56,26 +110,38 @@ final class ListFile {
                 && TYPED_SEPARATOR.matcher(row.cell(0)).find();
     }
 
-    /// A row with two numbers has no quantity, because either could be meant.
-    private static Row typed(Sheets.Row row) {
+    private Row typed(Sheets.Row row) {
         var words = List.of(TYPED_SEPARATOR.split(row.cell(0)));
         var numbers = words.stream().filter(COUNT.asMatchPredicate()).toList();
         return new Row(
                 row.number(),
                 words.stream().filter(ListFile::isAddress).findFirst().orElseThrow(),
-                numbers.size() == 1 ? quantity(numbers.getFirst()) : null);
+                quantities(numbers));
     }
 
     private static boolean isAddress(String text) {
         return text.contains("@");
     }
 
-    private static @Nullable Integer quantity(String cell) {
-        var count = COUNT.matcher(cell);
-        return count.matches() ? Integer.valueOf(count.group(1)) : null;
+    /// Returns no quantities if there are more or fewer cells than wines, because it is open which
+    /// is meant for which. An empty cell is 0, unless all are empty.
+    private List<Integer> quantities(List<String> cells) {
+        if (cells.size() != wines.size() || cells.stream().allMatch(String::isEmpty)) {
+            return List.of();
+        }
+        List<Integer> quantities = new ArrayList<>();
+        for (var cell : cells) {
+            var count = COUNT.matcher(cell.isEmpty() ? "0" : cell);
+            if (!count.matches()) {
+                return List.of();
+            }
+            quantities.add(Integer.valueOf(count.group(1)));
+        }
+        return quantities;
     }
 
     /// @param number as the spreadsheet shows it, from 1
     /// @param email empty if the row has none
-    record Row(int number, String email, @Nullable Integer quantity) {}
+    /// @param quantities one for each wine; empty if one of them is missing or is not a number
+    record Row(int number, String email, List<Integer> quantities) {}
 }

@@ -26,11 +26,11 @@ class OfferRepair {
                                                             item.replace(
                                                                     "ALLOCATION_OFFERED ", ""))))
                                     .collect(Collectors.toSet());
-                    sales.change(
+                    sales.changeOffer(
                             new SaleId(gap.id()),
-                            sale -> {
-                                sale.list().offerAgain(customers);
-                                return sale;
+                            offer -> {
+                                offer.items().forEach(it -> it.list().offerAgain(customers));
+                                return offer;
                             });
                 });
     }

@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LogEntry.Action;
-import com.winemall.order.sales.core.Share;
+import com.winemall.contracts.CustomerId;
 import java.util.List;
 
 /// What a customer has of an allocation, without orders that have ended.
@@ -22,8 +22,11 @@ record ShareView(
         int given,
         List<ShareOrder> orders) {
 
-    static ShareView of(Share share, Holdings holdings) {
-        var customer = share.customerId();
+    static ShareView of(CustomerId customer, Holdings holdings) {
+        var share = holdings.shareOf(customer);
+        if (share == null) {
+            return new ShareView(0, 0, false, 0, 0, 0, List.of());
+        }
         int taken = holdings.ordered(customer, Action.TAKEN);
         return new ShareView(
                 share.removed() ? taken : share.quantity(),
@@ -33,7 +36,7 @@ record ShareView(
                 holdings.ordered(customer, Action.GRANTED),
                 holdings.ordered(customer, Action.GIVEN),
                 holdings.drawsOf(customer).stream()
-                        .filter(Draw::isLive)
+                        .filter(it -> it.isLive() && it.quantity() > 0)
                         .map(ShareOrder::of)
                         .toList());
     }

@@ -48,6 +48,17 @@ public final class Holdings {
         return shares.get(customer);
     }
 
+    boolean isListed(CustomerId customer) {
+        var share = shares.get(customer);
+        return share != null && !share.removed();
+    }
+
+    /// Returns the units of a share that are neither in a live order nor written off.
+    int left(CustomerId customer) {
+        var share = shares.get(customer);
+        return share == null ? 0 : share.quantity() - ordered(customer, Action.TAKEN);
+    }
+
     /// Whether the customer has a share or an order.
     public boolean include(CustomerId customer) {
         return shares.containsKey(customer) || draws.containsKey(customer);

@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.sales.core.LogEntry.Action;
 import java.util.List;
 import java.util.function.Supplier;
+import com.winemall.order.orders.core.Placement;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the holdings of an allocation, and notes each change among the effects to be stored.
@@ -36,36 +37,28 @@ record ListChanges(SaleEffects effects, SaleContext context, Supplier<Holdings> 
                 .add(new LogEntry(context.now(), action, customer, quantity, null, null, staff));
     }
 
-    /// Places an order that draws from the allotment.
+    /// Places an order of one wine for a customer who may be away.
     ///
-    /// @param action TAKEN, GRANTED or GIVEN
-    Draw draw(
-            Sale sale,
-            Action action,
-            CustomerId customer,
-            int quantity,
-            @Nullable String key,
-            @Nullable String staff) {
-        var terms =
-                action == Action.TAKEN
-                        ? sale.terms(OrderOrigin.SHARE, WhenOutOfStock.CANCEL)
-                        : sale.terms(
-                                action == Action.GRANTED ? OrderOrigin.WISH : OrderOrigin.STAFF,
-                                WhenOutOfStock.RESERVE);
-        var orderId = new OrderId(context.ids().get());
-        var line = LineItem.ordered(sale.plan().productId(), quantity, null);
-        effects.placedOrders()
-                .add(
-                        Order.ofSale(
-                                orderId,
-                                customer,
-                                List.of(line),
-                                terms,
-                                context.orderTimes(),
-                                context.now()));
+    /// @param action GRANTED or GIVEN
+    Draw draw(Sale sale, Action action, CustomerId customer, int quantity, @Nullable String staff) {
+        var origin = action == Action.GRANTED ? OrderOrigin.WISH : OrderOrigin.STAFF;
+        var order = place(customer, List.of(sale.line(quantity)), sale.terms(origin, WhenOutOfStock.RESERVE));
+        return noteDraw(action, order, quantity, null, staff);
+    }
+
+    /// The caller has to note a draw in the list of each line's wine.
+    Order place(CustomerId customer, List<LineItem> lines, Placement.Terms terms) {
+        var id = new OrderId(context.ids().get());
+        var order = Order.ofSale(id, customer, lines, terms, context.orderTimes(), context.now());
+        effects.placedOrders().add(order);
+        return order;
+    }
+
+    Draw noteDraw(Action action, Order order, int quantity, @Nullable String key, @Nullable String staff) {
+        var customer = order.customerId();
         effects.log()
-                .add(new LogEntry(context.now(), action, customer, quantity, orderId, key, staff));
-        var draw = new Draw(action, customer, orderId, quantity, quantity, key, Draw.State.UNPAID);
+                .add(new LogEntry(context.now(), action, customer, quantity, order.id(), key, staff));
+        var draw = new Draw(action, customer, order.id(), quantity, quantity, key, Draw.State.UNPAID);
         holdings().add(draw);
         return draw;
     }

@@ -1,7 +1,6 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.sales.core.LogEntry.Action;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,11 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An allocation admits the customers on the merchant's list. These are the rules that need the
-/// whole list; what one customer does with a share is in [LockedShare].
+/// whole list of one wine; what one customer does with a share is in [LockedShare]. All wines of an
+/// offer have the same times, and share their [ListMails].
 public final class ListRules implements AdmissionRules {
 
     /// The reminder is sent this long before the end, but not before half of the time has passed.
@@ -42,20 +42,31 @@ public final class ListRules implements AdmissionRules {
 
     // The merchant's commands.
 
-    /// Replaces the list. Customers whose quantity changes after the offers were sent are told. A
-    /// customer who is left out keeps what was ordered, and can neither take nor wish any more.
-    ///
-    /// @param quantities of each customer, in the order in which wishes are granted
-    public Optional<Refusal> replace(SequencedMap<CustomerId, Integer> quantities, String staff) {
+    Optional<Refusal> whyNotReplacedBy(SequencedMap<CustomerId, Integer> quantities) {
         if (sale.isOver()) {
             return Refusal.wrongStatus("The list cannot change after the end");
         }
-        List<Share> next = new ArrayList<>();
+        int index = 0;
+        int wanted = holdings().units(it -> it.action() == Action.TAKEN && it.hasUnits());
         for (var row : quantities.entrySet()) {
             int taken = holdings().drawn(row.getKey(), Action.TAKEN);
             if (row.getValue() < taken) {
-                return Optional.of(new Refusal.LessThanTaken(next.size(), taken));
+                return Optional.of(new Refusal.LessThanTaken(index, taken));
             }
+            wanted += row.getValue() - taken;
+            index++;
+        }
+        int most = sale.plan.quantity() - holdings().given();
+        return wanted > most ? Optional.of(new Refusal.TooFewUnits(wanted, most)) : Optional.empty();
+    }
+
+    /// Replaces the list. Customers whose quantity changes after the offers were sent are told. A
+    /// customer who is left out keeps what was ordered, and can neither take nor wish any more.
+    ///
+    /// @param quantities a column of a [NewList] that [#whyNotReplacedBy] has accepted
+    void replace(SequencedMap<CustomerId, Integer> quantities, String staff) {
+        List<Share> next = new ArrayList<>();
+        for (var row : quantities.entrySet()) {
             var before = holdings().shareOf(row.getKey());
             next.add(
                     before == null
@@ -74,14 +85,8 @@ public final class ListRules implements AdmissionRules {
                 dropped.add(share);
             }
         }
-        int wanted = next.stream().mapToInt(Share::quantity).sum();
-        int most = sale.plan.quantity() - holdings().given();
-        if (wanted > most) {
-            return Optional.of(new Refusal.TooFewUnits(wanted, most));
-        }
         dropped.forEach(share -> unlist(share.customerId(), staff));
         next.forEach(share -> list(share, staff));
-        return Optional.empty();
     }
 
     private void list(Share share, @Nullable String staff) {
@@ -107,9 +112,7 @@ public final class ListRules implements AdmissionRules {
 
     private void withdrawOffer(CustomerId customer) {
         if (areOffersOut()) {
-            tell(ticket ->
-                    new QueueEvent.AllocationWithdrawn(
-                            sale.id, customer, ticket, sale.plan.name(), sale.now, sale.wine()));
+            mails().withdraw(customer);
         }
     }
 
@@ -127,7 +130,7 @@ public final class ListRules implements AdmissionRules {
         if (holdings().shareOf(customer) == null) {
             list.put(Share.of(customer, holdings().shares().size(), 0));
         }
-        var draw = list.draw(sale.current(), Action.GIVEN, customer, quantity, null, staff);
+        var draw = list.draw(sale.current(), Action.GIVEN, customer, quantity, staff);
         sale.closing().reconsiderKeptUnits();
         return new Placing.Placed(draw);
     }
@@ -194,22 +197,27 @@ public final class ListRules implements AdmissionRules {
     /// to be. Customers who have not decided get their offer again, with the new end.
     @Override
     public void skipClosedDays() {
-        var offers = sale.offers;
         var closed = sale.context.closedDays();
-        var since =
-                Objects.requireNonNullElse(
-                        offers.countFrom(), Objects.requireNonNullElse(offers.sentAt(), sale.now));
+        var since = Objects.requireNonNullElse(sale.offers.countFrom(), firstOfferedAt());
         if (sale.now.isBefore(sale.plan.startsAt()) || !closed.lastEnd().isAfter(since)) {
             return;
         }
-        sale.offers =
-                new Sale.Offers(
-                        offers.sentAt(), offers.reminded(), offers.ticket(), closed.lastEnd());
         var end = closed.postpone(sale.plan.endsAt(), since);
-        if (end.isAfter(sale.plan.endsAt())) {
-            setPlan(sale.plan.between(sale.plan.startsAt(), end));
-            tellLaterEnd();
+        for (var item : sale.offer.items()) {
+            item.offers = item.offers.countingFrom(closed.lastEnd());
+            if (end.isAfter(item.plan.endsAt())) {
+                item.list().setPlan(item.plan.between(item.plan.startsAt(), end));
+                item.list().tellLaterEnd();
+            }
         }
+    }
+
+    /// Returns the current time if no wine has been offered yet.
+    private Instant firstOfferedAt() {
+        return sale.offer.items().stream()
+                .map(it -> Objects.requireNonNullElse(it.offers.sentAt(), sale.now))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     @Override
@@ -218,19 +226,32 @@ public final class ListRules implements AdmissionRules {
             if (sale.now.isBefore(sale.plan.startsAt())) {
                 return sale.plan.startsAt();
             }
-            sendOffers();
+            if (isAnotherWineComing()) {
+                return sale.now.plus(sale.times.returnInterval());
+            }
+            sendFirstOffers();
+            mails().offerAllWines();
         }
         if (!sale.offers.reminded() && !sale.now.isBefore(reminderTime())) {
-            remind();
+            setReminded(true);
+            mails().remind();
         }
         return sale.offers.reminded() ? sale.plan.endsAt() : reminderTime();
     }
 
-    private void sendOffers() {
-        sale.offers =
-                new Sale.Offers(sale.now, false, sale.offers.ticket(), sale.offers.countFrom());
-        list.note(Action.OPENED, null, holdings().listed(), null);
-        holdings().shares().forEach(this::offer);
+    /// The offers wait for product-service's answer about each wine, so that one mail names all.
+    /// They do not wait for a wine that is known to lack bottles.
+    private boolean isAnotherWineComing() {
+        return sale.offer.items().stream()
+                .anyMatch(it -> it.status.compareTo(SaleStatus.OPEN) < 0 && it.current().missing() == 0);
+    }
+
+    void sendFirstOffers() {
+        if (sale.status == SaleStatus.OPEN && sale.offers.sentAt() == null) {
+            sale.offers = sale.offers.sent(sale.now);
+            list.note(Action.OPENED, null, holdings().listed(), null);
+            holdings().shares().forEach(this::offer);
+        }
     }
 
     /// Sends these customers their offers again, because the first ones were lost.
@@ -244,62 +265,23 @@ public final class ListRules implements AdmissionRules {
 
     private void offer(Share share) {
         if (areOffersOut() && !share.removed()) {
-            tell(ticket ->
-                    new QueueEvent.AllocationOffered(
-                            sale.id,
-                            share.customerId(),
-                            ticket,
-                            sale.plan.name(),
-                            share.quantity(),
-                            price(),
-                            sale.plan.endsAt(),
-                            sale.now,
-                            sale.wine(),
-                            packSize(),
-                            sale.plan.productId(),
-                            sale.plan.message()));
+            mails().offer(share.customerId());
         }
-    }
-
-    /// Returns null for single bottles.
-    private @Nullable Integer packSize() {
-        int size = sale.context.packSizes().applyAsInt(sale.plan.productId());
-        return size > 1 ? size : null;
     }
 
     private Instant reminderTime() {
         var end = sale.plan.endsAt();
-        var half = Duration.between(Objects.requireNonNull(sale.offers.sentAt()), end).dividedBy(2);
+        var half = Duration.between(firstOfferedAt(), end).dividedBy(2);
         return end.minus(Collections.min(List.of(half, REMINDER_LEAD)));
     }
 
-    /// A customer who has taken a part of the share, or has declined it, has decided.
-    private boolean isUndecided(Share share) {
-        boolean hasDecided =
-                share.declined() || holdings().ordered(share.customerId(), Action.TAKEN) > 0;
-        return share.quantity() > 0 && !hasDecided && !share.removed() && !share.hasLeft();
+    /// Returns the customers who can still take units of this wine, and have not declined them.
+    Stream<CustomerId> undecided() {
+        return areOffersOut() ? openShares().stream().map(Share::customerId) : Stream.empty();
     }
 
-    private void remind() {
-        setReminded(true);
-        for (var share : holdings().shares()) {
-            var customer = share.customerId();
-            if (isUndecided(share)) {
-                list.note(Action.REMINDED, customer, share.quantity(), null);
-                tell(ticket ->
-                        new QueueEvent.AllocationEnding(
-                                sale.id,
-                                customer,
-                                ticket,
-                                sale.plan.name(),
-                                share.quantity(),
-                                price(),
-                                sale.plan.endsAt(),
-                                sale.now,
-                                sale.wine(),
-                                packSize()));
-            }
-        }
+    void reminded(CustomerId customer, int quantity) {
+        list.note(Action.REMINDED, customer, quantity, null);
     }
 
     @Override
@@ -339,7 +321,7 @@ public final class ListRules implements AdmissionRules {
     private List<Share> openShares() {
         return holdings().shares().stream()
                 .filter(it -> !it.declined() && !it.removed() && !it.hasLeft())
-                .filter(it -> it.quantity() > holdings().ordered(it.customerId(), Action.TAKEN))
+                .filter(it -> holdings().left(it.customerId()) > 0)
                 .toList();
     }
 
@@ -357,11 +339,13 @@ public final class ListRules implements AdmissionRules {
         if (!sale.isOver() && sale.current().cancellation() == null) {
             openShares().forEach(it -> withdrawOffer(it.customerId()));
         }
-        var plan = sale.plan;
-        setPlan(
-                plan.between(
-                        LockedSale.earlier(plan.startsAt(), sale.now),
-                        LockedSale.earlier(plan.endsAt(), sale.now)));
+        // The times are those of the whole offer, so they stay until its last wine closes.
+        var items = sale.offer.items();
+        if (items.stream().allMatch(it -> it.id.equals(sale.id) || it.status.isOver())) {
+            var start = LockedSale.earlier(sale.plan.startsAt(), sale.now);
+            var end = LockedSale.earlier(sale.plan.endsAt(), sale.now);
+            items.forEach(it -> it.list().setPlan(it.plan.between(start, end)));
+        }
     }
 
     @Override
@@ -397,41 +381,24 @@ public final class ListRules implements AdmissionRules {
     }
 
     void grant(CustomerId customer, int quantity) {
-        list.draw(sale.current(), Action.GRANTED, customer, quantity, null, null);
+        list.draw(sale.current(), Action.GRANTED, customer, quantity, null);
     }
 
-    /// @param notice is made with a ticket that no earlier notice of this sale has
-    void tell(LongFunction<QueueEvent> notice) {
-        var offers = sale.offers;
-        sale.offers =
-                new Sale.Offers(
-                        offers.sentAt(),
-                        offers.reminded(),
-                        offers.ticket() + 1,
-                        sale.offers.countFrom());
-        sale.effects.notices().add(notice.apply(sale.offers.ticket()));
+    ListMails mails() {
+        return sale.offer.listMails;
     }
 
-    private boolean areOffersOut() {
+    boolean areOffersOut() {
         return sale.status == SaleStatus.OPEN && sale.offers.sentAt() != null;
     }
 
     private void setReminded(boolean reminded) {
-        sale.offers =
-                new Sale.Offers(
-                        sale.offers.sentAt(),
-                        reminded,
-                        sale.offers.ticket(),
-                        sale.offers.countFrom());
+        sale.offer.items().forEach(it -> it.offers = it.offers.withReminder(reminded));
     }
 
     /// An allocation shows its customers the times at which it really starts and ends.
     private void setPlan(SalePlan next) {
         sale.plan = next;
         sale.opensAt = next.startsAt();
-    }
-
-    private long price() {
-        return Objects.requireNonNull(sale.plan.price());
     }
 }

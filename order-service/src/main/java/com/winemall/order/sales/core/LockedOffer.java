@@ -10,6 +10,8 @@ import java.util.function.Function;
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
 public final class LockedOffer {
 
+    final ListMails listMails = new ListMails(this);
+
     private final Function<SaleId, SaleRecords> records;
     private List<LockedSale> items;
     private List<LockedSale> removed = List.of();
@@ -49,6 +51,11 @@ public final class LockedOffer {
 
     Optional<LockedSale> openItem() {
         return items.stream().filter(it -> it.status == SaleStatus.OPEN).findFirst();
+    }
+
+    /// Writes the mails that are about all wines. Call it once, after the transaction's last rule.
+    public void finish() {
+        listMails.write();
     }
 
     public LockedSale first() {

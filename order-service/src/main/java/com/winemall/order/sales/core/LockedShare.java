@@ -5,6 +5,15 @@ import com.winemall.order.sales.core.LogEntry.Action;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.contracts.WhenOutOfStock;
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import com.winemall.contracts.SaleId;
 import org.jspecify.annotations.Nullable;
 
 /// What one customer can do with a share of an allocation, in the transaction that has locked this
@@ -12,95 +21,179 @@ import org.jspecify.annotations.Nullable;
 /// promised no unit twice, so no rule here depends on them.
 public final class LockedShare {
 
-    private final Sale sale;
-    private final CustomerId customer;
-    private final Holdings own;
+    private final Offer offer;
     private final Instant now;
-    private final ListChanges list;
+    private final List<Part> parts;
 
-    LockedShare(Sale sale, CustomerId customer, ListChanges list) {
-        this.sale = sale;
-        this.customer = customer;
-        this.own = list.holdings();
-        this.now = list.context().now();
-        this.list = list;
+    LockedShare(Offer offer, CustomerId customer, Function<Sale, ListChanges> lists, Instant now) {
+        this.offer = offer;
+        this.now = now;
+        this.parts = offer.items().stream().map(it -> new Part(it, customer, lists.apply(it))).toList();
     }
 
-    /// Orders units of the share. The customer can take those again that the order gives back.
+    /// Places one order for units of the share, or for none of them. The customer can take those
+    /// again that the order gives back.
     ///
+    /// @param quantities by the id of their item; there is at least one, and none is 0
     /// @param key a repeated request with the same key gets the same order
-    public Placing take(int quantity, @Nullable String key) {
-        var repeated = own.last(customer, it -> key != null && key.equals(it.requestKey()));
+    /// @return the draw of the order's first line
+    public Placing take(Map<SaleId, Integer> quantities, @Nullable String key) {
+        Predicate<Draw> hasKey = it -> key != null && key.equals(it.requestKey());
+        var repeated = anyDraw(hasKey);
         if (repeated.isPresent()) {
-            return repeated.get().ordered() == quantity
+            boolean isSame =
+                    parts.stream()
+                            .allMatch(it -> it.last(hasKey).map(Draw::ordered).orElse(0) == it.unitsIn(quantities));
+            return isSame
                     ? new Placing.Placed(repeated.get())
                     : new Placing.Refused(new Refusal.KeyReused());
         }
-        var refusal = whyNotOffered().or(() -> whyNotTaken(quantity));
+        var wanted = parts.stream().filter(it -> it.unitsIn(quantities) > 0).toList();
+        var refusal =
+                whyNotOffered(parts)
+                        .or(this::whyNoFurtherOrder)
+                        .or(() -> whyNotTaken(wanted, quantities))
+                        .or(() -> whyTooFew(quantities));
         if (refusal.isPresent()) {
             return new Placing.Refused(refusal.get());
         }
-        list.put(share().declining(false));
-        return new Placing.Placed(list.draw(sale, Action.TAKEN, customer, quantity, key, null));
+        open().forEach(it -> it.list.put(it.share().declining(false)));
+        var first = wanted.getFirst();
+        var order =
+                first.list.place(
+                        first.customer,
+                        wanted.stream().map(it -> it.item.line(it.unitsIn(quantities))).toList(),
+                        first.item.terms(OrderOrigin.SHARE, WhenOutOfStock.CANCEL));
+        List<Draw> draws = new ArrayList<>();
+        for (var part : wanted) {
+            draws.add(part.list.noteDraw(Action.TAKEN, order, part.unitsIn(quantities), key, null));
+        }
+        return new Placing.Placed(draws.getFirst());
     }
 
-    private Optional<Refusal> whyNotTaken(int quantity) {
-        if (share().quantity() == 0) {
+    private Optional<Refusal> whyNoFurtherOrder() {
+        if (open().allMatch(it -> it.share().quantity() == 0)) {
             return Optional.of(new Refusal.NoShare());
         }
-        var last = own.last(customer, it -> it.action() == Action.TAKEN && it.isLive());
-        if (last.isPresent() && (left() == 0 || last.get().state() == Draw.State.UNPAID)) {
-            return Optional.of(new Refusal.TakenBefore(last.get().orderId()));
+        boolean hasAll = open().allMatch(it -> it.left() == 0);
+        return anyDraw(it -> it.action() == Action.TAKEN && (hasAll ? it.isLive() : it.state() == Draw.State.UNPAID))
+                .map(it -> new Refusal.TakenBefore(it.orderId()));
+    }
+
+    private static Optional<Refusal> whyNotTaken(List<Part> wanted, Map<SaleId, Integer> quantities) {
+        for (var part : wanted) {
+            if (part.unitsIn(quantities) > part.left()) {
+                return Optional.of(new Refusal.MoreThanTheShare(part.item.plan().productId(), part.left()));
+            }
         }
-        if (quantity > left()) {
-            return Optional.of(new Refusal.MoreThanTheShare(left()));
-        }
-        return quantity > share().quantity() - own.drawn(customer, Action.TAKEN)
+        return wanted.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
                 ? Optional.of(new Refusal.NotBackYet())
                 : Optional.empty();
     }
 
-    /// Ends the reminders. The share stays the customer's until the end.
-    public Optional<Refusal> decline() {
-        var refusal = whyNotOffered();
-        if (refusal.isEmpty() && !share().declined()) {
-            list.put(share().declining(true));
-            list.note(Action.DECLINED, customer, left(), null);
+    /// The minimum yields to what is left of the share.
+    private Optional<Refusal> whyTooFew(Map<SaleId, Integer> quantities) {
+        int demanded = offer.first().plan().minimumBottles();
+        if (demanded == 0) {
+            return Optional.empty();
         }
-        return refusal;
+        int least = Math.min(demanded, open().mapToInt(it -> it.bottles(it.left())).sum());
+        return open().mapToInt(it -> it.bottles(it.unitsIn(quantities))).sum() < least
+                ? Optional.of(new Refusal.FewerThanTheMinimum(least))
+                : Optional.empty();
     }
 
-    /// Wishes for units beyond the share.
+    /// Declines all wines, which ends the reminders. The share stays the customer's until the end.
+    public Optional<Refusal> decline() {
+        return declineAll(parts);
+    }
+
+    public Optional<Refusal> declineItem(SaleId item) {
+        return declineAll(List.of(partOf(item)));
+    }
+
+    private Optional<Refusal> declineAll(List<Part> declined) {
+        for (var part : declined) {
+            if (part.isOpen() && !part.share().declined()) {
+                part.list.put(part.share().declining(true));
+                part.list.note(Action.DECLINED, part.customer, part.left(), null);
+            }
+        }
+        return whyNotOffered(declined);
+    }
+
+    /// Wishes for units of one wine beyond the share.
     ///
     /// @param quantity 0 withdraws the wish, which is possible until a part of it is granted
-    public Optional<Refusal> wish(int quantity) {
-        if (own.last(customer, it -> it.action() == Action.GRANTED).isPresent()) {
+    public Optional<Refusal> wish(SaleId item, int quantity) {
+        var part = partOf(item);
+        if (part.last(it -> it.action() == Action.GRANTED).isPresent()) {
             return Optional.of(new Refusal.WishGranted());
         }
-        var refusal = whyNotOffered().filter(it -> quantity > 0 || !(it instanceof Refusal.Ended));
-        if (refusal.isEmpty() && share().wished() != quantity) {
-            list.put(share().wishing(quantity));
-            list.note(Action.WISHED, customer, quantity, null);
+        var refusal = whyNotOffered(List.of(part)).filter(it -> quantity > 0 || !(it instanceof Refusal.Ended));
+        if (refusal.isEmpty() && part.share().wished() != quantity) {
+            part.list.put(part.share().wishing(quantity));
+            part.list.note(Action.WISHED, part.customer, quantity, null);
         }
         return refusal;
     }
 
-    private Optional<Refusal> whyNotOffered() {
-        var share = own.shareOf(customer);
-        if (sale.offers().sentAt() == null || share == null || share.removed()) {
-            return Optional.of(sale.refusalWithoutShare(now));
+    /// Returns empty if at least one of these wines is on offer to the customer.
+    private Optional<Refusal> whyNotOffered(List<Part> some) {
+        if (some.stream().noneMatch(Part::wasOffered)) {
+            return Optional.of(offer.refusalWithoutShare(now));
         }
-        return sale.offersShares(now)
+        return some.stream().anyMatch(Part::isOpen)
                 ? Optional.empty()
-                : Optional.of(new Refusal.Ended(sale.plan().endsAt()));
+                : Optional.of(new Refusal.Ended(LockedSale.earlier(offer.first().plan().endsAt(), now)));
     }
 
-    /// Returns the units of the share that are neither in a live order nor written off.
-    private int left() {
-        return share().quantity() - own.ordered(customer, Action.TAKEN);
+    private Stream<Part> open() {
+        return parts.stream().filter(Part::isOpen);
     }
 
-    private Share share() {
-        return Objects.requireNonNull(own.shareOf(customer));
+    private Optional<Draw> anyDraw(Predicate<Draw> which) {
+        return parts.stream().flatMap(it -> it.last(which).stream()).findFirst();
+    }
+
+    private Part partOf(SaleId item) {
+        return parts.stream().filter(it -> it.item.id().equals(item)).findAny().orElseThrow();
+    }
+
+    /// What the customer has of one wine.
+    private record Part(Sale item, CustomerId customer, ListChanges list) {
+
+        boolean wasOffered() {
+            return item.offers().sentAt() != null && list.holdings().isListed(customer);
+        }
+
+        boolean isOpen() {
+            return wasOffered() && item.offersShares(list.context().now());
+        }
+
+        Share share() {
+            return Objects.requireNonNull(list.holdings().shareOf(customer));
+        }
+
+        int left() {
+            return isOpen() ? list.holdings().left(customer) : 0;
+        }
+
+        /// Unlike [#left], this lacks the units of an ended order until they are back.
+        int inAllotment() {
+            return share().quantity() - list.holdings().drawn(customer, Action.TAKEN);
+        }
+
+        int unitsIn(Map<SaleId, Integer> quantities) {
+            return quantities.getOrDefault(item.id(), 0);
+        }
+
+        int bottles(int units) {
+            return units * list.context().packSizes().applyAsInt(item.plan().productId());
+        }
+
+        Optional<Draw> last(Predicate<Draw> which) {
+            return list.holdings().last(customer, which);
+        }
     }
 }

@@ -1,25 +1,40 @@
 package com.winemall.order.sales.core;
 
+import java.util.Map;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.function.Function;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.CustomerId;
 
 /// The shares of an allocation that one transaction has locked. Each rule sees what the rules
 /// before it have done, and the effects of all are stored together.
 public final class LockedShares {
 
-    private final Sale sale;
-    private final ListChanges list;
+    private final Offer offer;
+    private final SaleContext context;
+    private final Map<SaleId, ListChanges> lists = new HashMap<>();
 
-    /// @param holdings the shares and the orders of the customers whose shares are locked
-    public LockedShares(Sale sale, Holdings holdings, SaleContext context) {
-        this.sale = sale;
-        this.list = new ListChanges(new SaleEffects(), context, () -> holdings);
+    /// @param holdings reads an item's shares and orders of the customers whose shares are locked
+    public LockedShares(Offer offer, Function<SaleId, Holdings> holdings, SaleContext context) {
+        this.offer = offer;
+        this.context = context;
+        for (var item : offer.items()) {
+            var own = holdings.apply(item.id());
+            lists.put(item.id(), new ListChanges(new SaleEffects(), context, () -> own));
+        }
     }
 
     public LockedShare of(CustomerId customer) {
-        return new LockedShare(sale, customer, list);
+        return new LockedShare(offer, customer, this::listOf, context.now());
     }
 
-    public SaleEffects effects() {
-        return list.effects();
+    /// The log of an item may name an order that is among the effects of an earlier item.
+    public SaleEffects effectsOf(Sale item) {
+        return listOf(item).effects();
+    }
+
+    private ListChanges listOf(Sale item) {
+        return Objects.requireNonNull(lists.get(item.id()));
     }
 }

@@ -31,6 +31,15 @@ public record Offer(List<Sale> items) {
         return offers.values().stream().map(Offer::new).toList();
     }
 
+    /// Returns the answer for a customer who is not on the list of an allocation. Before the offers
+    /// are sent, all customers get the same answer, so it does not tell who is on the list.
+    public Refusal refusalWithoutShare(Instant now) {
+        var plan = first().plan();
+        return items.stream().allMatch(it -> it.offers().sentAt() == null) && now.isBefore(plan.endsAt())
+                ? new Refusal.NotOpen(plan.startsAt())
+                : new Refusal.NoShare();
+    }
+
     public SaleId id() {
         return first().id();
     }

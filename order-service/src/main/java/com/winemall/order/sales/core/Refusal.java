@@ -2,6 +2,7 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
+import com.winemall.contracts.ProductId;
 import java.util.Optional;
 
 /// Why a rule of a sale has changed nothing.
@@ -20,7 +21,10 @@ public sealed interface Refusal {
     /// The customer has an unpaid order from the share, or has already taken the whole share.
     record TakenBefore(OrderId orderId) implements Refusal {}
 
-    record MoreThanTheShare(int left) implements Refusal {}
+    record MoreThanTheShare(ProductId wine, int left) implements Refusal {}
+
+    /// @param bottles the least that this customer has to order
+    record FewerThanTheMinimum(int bottles) implements Refusal {}
 
     /// The units of an order that has just ended are on their way back.
     record NotBackYet() implements Refusal {}

@@ -111,14 +111,6 @@ public record Sale(
         return status == SaleStatus.OPEN && offers.sentAt() != null && now.isBefore(plan.endsAt());
     }
 
-    /// Returns the answer for a customer who is not on the list of an allocation. Before the offers
-    /// are sent, all customers get the same answer, so it does not tell who is on the list.
-    public Refusal refusalWithoutShare(Instant now) {
-        return offers.sentAt() == null && now.isBefore(plan.endsAt())
-                ? new Refusal.NotOpen(plan.startsAt())
-                : new Refusal.NoShare();
-    }
-
     /// Returns the terms of an order that draws from this sale's allotment.
     public Placement.Terms terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock) {
         boolean hasMinimum =
@@ -181,5 +173,21 @@ public record Sale(
             @Nullable Instant sentAt, boolean reminded, long ticket, @Nullable Instant countFrom) {
 
         static final Offers NONE = new Offers(null, false, 0, null);
+
+        Offers sent(Instant at) {
+            return new Offers(at, reminded, ticket, countFrom);
+        }
+
+        Offers withReminder(boolean isSent) {
+            return new Offers(sentAt, isSent, ticket, countFrom);
+        }
+
+        Offers withNextTicket() {
+            return new Offers(sentAt, reminded, ticket + 1, countFrom);
+        }
+
+        Offers countingFrom(Instant time) {
+            return new Offers(sentAt, reminded, ticket, time);
+        }
     }
 }

@@ -22,9 +22,9 @@ record WishesInListOrder(LockedSale sale, ListRules list) implements WishPolicy 
             var customer = share.customerId();
             if (share.wished() > 0
                     && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
-                list.tell(ticket ->
+                list.mails().tell(ticket ->
                         new QueueEvent.WishNotGranted(
-                                sale.id,
+                                sale.offer.first().id,
                                 customer,
                                 ticket,
                                 sale.plan.name(),

@@ -19,6 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
+import java.util.Set;
+import java.util.HashSet;
+import com.winemall.contracts.CustomerId;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Orders units of customers' shares. All customers of an allocation get their offers at once, so
@@ -75,10 +78,12 @@ public class TakeSharesHandler implements CommitOwner {
     /// the timer wait.
     private List<Placing> take(SaleId id, List<EnterSale> entries) {
         var customers = entries.stream().map(EnterSale::customerId).collect(Collectors.toSet());
-        var listed =
-                customers.stream()
-                        .filter(sales.holdingsOf(id, customers)::include)
-                        .collect(Collectors.toSet());
+        Set<CustomerId> listed = new HashSet<>();
+        for (var item : entries.getFirst().offer().items()) {
+            if (listed.size() < customers.size()) {
+                customers.stream().filter(sales.holdingsOf(item.id(), customers)::include).forEach(listed::add);
+            }
+        }
         if (listed.isEmpty()) {
             return refuseAll(entries);
         }
@@ -89,13 +94,13 @@ public class TakeSharesHandler implements CommitOwner {
                                 entries.stream()
                                         .map(it ->
                                                 shares.of(it.customerId())
-                                                        .take(it.quantity(), it.key()))
+                                                        .take(it.quantities(), it.key()))
                                         .toList())
                 .orElseGet(() -> refuseAll(entries));
     }
 
     private List<Placing> refuseAll(List<EnterSale> entries) {
-        var refusal = entries.getFirst().sale().refusalWithoutShare(clock.instant());
+        var refusal = entries.getFirst().offer().refusalWithoutShare(clock.instant());
         return Collections.nCopies(entries.size(), new Placing.Refused(refusal));
     }
 

@@ -154,7 +154,8 @@ class JdbcAllocations implements Allocations {
     public List<SaleId> offeredTo(CustomerId customer) {
         return jdbc.sql(
                         """
-                        select id from sale join allocation_share on allocation_id = sale.id
+                        select distinct offer_id as id
+                        from sale join allocation_share on allocation_id = sale.id
                         where customer_id = :customer and offered_at is not null
                         order by id desc
                         """)

@@ -247,10 +247,11 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public Optional<Sale> lockShares(SaleId id, Set<CustomerId> customers) {
+    public Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers) {
         lockList("pg_advisory_xact_lock_shared", id);
-        allocations.lockShares(id, customers);
-        return find(id);
+        var offer = findOffer(id);
+        offer.ifPresent(it -> it.items().forEach(item -> allocations.lockShares(item.id(), customers)));
+        return offer;
     }
 
     @Override

@@ -22,6 +22,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.http.ResponseEntity;
+import com.winemall.order.sales.web.EntryView.EntryItem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import com.winemall.order.sales.core.Offer;
 import org.springframework.stereotype.Component;
 
 /// A customer's requests to an allocation. Each locks only the customer's own share.
@@ -52,24 +57,39 @@ class AllocationRequests implements CustomerRequests {
 
     /// Takes units of the customers' shares.
     List<Decision> enter(List<EnterSale> entries) {
-        var allocation = entries.getFirst().sale();
-        return taking.handleAll(entries).stream()
-                .<Decision>map(placing -> new Decision.Answer(() -> answer(allocation, placing)))
+        var placings = taking.handleAll(entries);
+        return IntStream.range(0, entries.size())
+                .<Decision>mapToObj(i -> new Decision.Answer(() -> answer(entries.get(i), placings.get(i))))
                 .toList();
     }
 
-    private ResponseEntity<EntryView> answer(Sale allocation, Placing placing) {
-        var draw = views.placed(allocation, placing);
+    private ResponseEntity<EntryView> answer(EnterSale entry, Placing placing) {
+        var draw = views.placed(entry.sale(), placing);
+        var items =
+                entry.offer().items().stream()
+                        .filter(it -> entry.quantityOf(it) > 0)
+                        .map(it -> EntryItem.of(it.plan().productId(), entry.quantityOf(it), draw.orderId()))
+                        .toList();
         return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
-                .body(EntryView.of(draw));
+                .body(EntryView.of(draw).with(items, null));
     }
 
-    /// Returns the customer's last order that has not ended.
+    /// Returns the customer's last order that has not ended, and the last one of each wine.
     @Override
     public EntryView entryOf(Sale allocation, Caller caller) {
-        return holdings(allocation, caller.id())
-                .last(caller.id(), Draw::isLive)
-                .map(EntryView::of)
+        List<Draw> draws = new ArrayList<>();
+        List<EntryItem> items = new ArrayList<>();
+        for (var item : offerOf(allocation).items()) {
+            holdings(item, caller.id())
+                    .last(caller.id(), it -> it.isLive() && it.quantity() > 0)
+                    .ifPresent(draw -> {
+                        draws.add(draw);
+                        items.add(EntryItem.of(item.plan().productId(), draw.quantity(), draw.orderId()));
+                    });
+        }
+        return draws.stream()
+                .max(Comparator.comparing(it -> it.orderId().value()))
+                .map(last -> EntryView.of(last).with(items, null))
                 .orElseThrow(() ->
                         new ProblemException(
                                 SaleProblem.ENTRY_NOT_FOUND,
@@ -99,12 +119,12 @@ class AllocationRequests implements CustomerRequests {
     public void wish(Sale allocation, Caller caller, int quantity) {
         caller.requireConfirmedEmail();
         age.requireForOrdering(caller.adult(), "Identify yourself, then refresh your access token");
-        decide(allocation, caller, share -> share.wish(quantity));
+        decide(allocation, caller, share -> share.wish(allocation.id(), quantity));
     }
 
     @Override
     public void withdrawWish(Sale allocation, Caller caller) {
-        decide(allocation, caller, share -> share.wish(0));
+        decide(allocation, caller, share -> share.wish(allocation.id(), 0));
     }
 
     private void decide(
@@ -118,11 +138,16 @@ class AllocationRequests implements CustomerRequests {
     /// Applies a rule to the caller's share. Customers who have neither a share nor an order are
     /// refused before any lock is taken, so that they cannot make staff or the timer wait.
     private <R> R change(Sale allocation, CustomerId customer, Function<LockedShare, R> rule) {
-        if (!holdings(allocation, customer).include(customer)) {
-            throw views.problem(allocation, allocation.refusalWithoutShare(clock.instant()));
+        var offer = offerOf(allocation);
+        if (offer.items().stream().noneMatch(it -> holdings(it, customer).include(customer))) {
+            throw views.problem(allocation, offer.refusalWithoutShare(clock.instant()));
         }
-        return changes.changeShare(allocation.id(), customer, rule)
-                .orElseThrow(() -> SaleProblem.notFound(allocation.id().value()));
+        return changes.changeShare(offer.id(), customer, rule)
+                .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
+    }
+
+    private Offer offerOf(Sale item) {
+        return sales.findOffer(item.item().offerId()).orElseThrow();
     }
 
     private Holdings holdings(Sale allocation, CustomerId customer) {

@@ -71,12 +71,12 @@ public class KnownSales {
                                 "The event does not sell the wine " + productId));
     }
 
-    public Sale allocation(UUID id) {
-        var sale = stored(id);
-        if (sale.isRelease()) {
+    public Offer allocation(UUID id) {
+        var offer = storedOffer(id);
+        if (!offer.first().isAllocation()) {
             throw SaleProblem.notFound(id);
         }
-        return sale;
+        return offer;
     }
 
     /// Checks that the rest of an allocation can go where the merchant wants it to.

@@ -163,8 +163,11 @@ public class SaleViews {
                             SaleProblem.ALREADY_ENTERED,
                             "You have taken your whole share, or have an unpaid order of it",
                             Map.of("orderId", orderId));
-            case Refusal.MoreThanTheShare(var left) ->
-                    ProblemException.invalid("quantity", "must be at most " + left);
+            case Refusal.MoreThanTheShare(var wine, var left) ->
+                    ProblemException.invalid(
+                            "quantity",
+                            "must be at most " + left + (wine.equals(sale.plan().productId()) ? "" : " for the wine " + wine));
+            case Refusal.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
             case Refusal.NotBackYet _ ->
                     new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
@@ -178,7 +181,7 @@ public class SaleViews {
                             OVER_ALLOCATED,
                             "This needs %d units, and %d are available"
                                     .formatted(wanted, available),
-                            Map.of("available", available));
+                            Map.of("available", available, "productId", sale.plan().productId()));
             case Refusal.LessThanPromised(var promised) ->
                     new ProblemException(
                             SaleProblem.UNITS_PROMISED,

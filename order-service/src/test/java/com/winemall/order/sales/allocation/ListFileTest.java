@@ -30,7 +30,7 @@ class ListFileTest {
     void copied_cells_and_files_are_read_whatever_separates_them(String list) {
         assertThat(read(list))
                 .containsExactly(
-                        new Row(1, "kim@example.com", 3), new Row(2, "lee@example.com", 0));
+                        new Row(1, "kim@example.com", List.of(3)), new Row(2, "lee@example.com", List.of(0)));
     }
 
     @ParameterizedTest
@@ -39,7 +39,7 @@ class ListFileTest {
         var file =
                 "\uFEFF이메일,2024,수량\n\nkim@example.com,12,3\n".getBytes(Charset.forName(encoding));
 
-        assertThat(read(file)).containsExactly(new Row(3, "kim@example.com", 3));
+        assertThat(read(file)).containsExactly(new Row(3, "kim@example.com", List.of(3)));
     }
 
     @ParameterizedTest
@@ -55,7 +55,7 @@ class ListFileTest {
     void a_quantity_is_never_guessed(String list) {
         assertThat(read(list))
                 .singleElement()
-                .matches(row -> row.email().equals("a@example.com") && row.quantity() == null);
+                .matches(row -> row.email().equals("a@example.com") && row.quantities().isEmpty());
     }
 
     @Test
@@ -66,19 +66,19 @@ class ListFileTest {
 
         assertThat(read(file))
                 .containsExactly(
-                        new Row(2, "kim@example.com", 2), new Row(3, "lee@example.com", null));
+                        new Row(2, "kim@example.com", List.of(2)), new Row(3, "lee@example.com", List.of()));
     }
 
     @Test
     void a_row_that_is_typed_below_pasted_ones_need_not_have_their_columns() {
         assertThat(read("Kim\tkim@example.com\t3\nlee@example.com 1"))
                 .containsExactly(
-                        new Row(1, "kim@example.com", 3), new Row(2, "lee@example.com", 1));
+                        new Row(1, "kim@example.com", List.of(3)), new Row(2, "lee@example.com", List.of(1)));
     }
 
     @Test
     void a_first_row_with_a_mistyped_address_is_no_header() {
-        assertThat(read("kim.example.com,3")).containsExactly(new Row(1, "", 3));
+        assertThat(read("kim.example.com,3")).containsExactly(new Row(1, "", List.of(3)));
     }
 
     @Test
@@ -92,8 +92,8 @@ class ListFileTest {
     }
 
     private static List<Row> read(byte[] file) {
-        return ListFile.rows(
+        return ListFile.OF_ONE_WINE.rows(
                 Sheets.read(file),
-                table -> ColumnMapping.read(ListFile.LAYOUT, table, ColumnChoice.NONE));
+                table -> ColumnMapping.read(ListFile.OF_ONE_WINE.layout(), table, ColumnChoice.NONE));
     }
 }

@@ -73,7 +73,7 @@ class CounterRulesTest {
     @Test
     void an_ordered_share_is_lowered_when_its_order_has_ended() {
         var stored = open(ALLOCATION).promising(5);
-        stored.changeShare(KIM, it -> it.take(5, null));
+        stored.changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 5), null));
         assertThat(taken(stored, 1).sale.plan().quantity()).isEqualTo(5);
 
         stored.states.put(stored.orders.getFirst().id(), Draw.State.ENDED);

@@ -49,23 +49,11 @@ class ListRulesTest {
         early.list(Map.of(KIM, 2));
 
         assertThat(early.notices).isEmpty();
-        assertThat(early.<Placing>changeShare(KIM, it -> it.take(1, null)))
+        assertThat(early.<Placing>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 1), null)))
                 .isEqualTo(new Placing.Refused(new Refusal.NotOpen(NOON)));
         assertThat(early.whenDue().notices)
                 .containsExactly(
-                        new AllocationOffered(
-                                ID,
-                                KIM,
-                                1,
-                                "Noon",
-                                2,
-                                PRICE,
-                                END,
-                                NOON,
-                                StoredSale.TITLE,
-                                null,
-                                StoredSale.WINE,
-                                null));
+                        new AllocationOffered(ID, KIM, 1, "Noon", List.of(new QueueEvent.OfferedShare(StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)), null, END, NOON, null));
         assertThat(early.ended().returned(5).log)
                 .extracting(LogEntry::action, LogEntry::quantity)
                 .containsExactly(
@@ -84,19 +72,7 @@ class ListRulesTest {
 
         assertThat(cases.whenDue().notices)
                 .containsExactly(
-                        new AllocationOffered(
-                                ID,
-                                KIM,
-                                1,
-                                "Noon",
-                                2,
-                                PRICE,
-                                END,
-                                NOON,
-                                StoredSale.TITLE,
-                                6,
-                                StoredSale.WINE,
-                                null));
+                        new AllocationOffered(ID, KIM, 1, "Noon", List.of(new QueueEvent.OfferedShare(StoredSale.WINE, StoredSale.TITLE, 2, PRICE, 6)), null, END, NOON, null));
     }
 
     @Test
@@ -173,7 +149,7 @@ class ListRulesTest {
 
         stored.changeShare(LEE, LockedShare::decline);
         stored.whenDue();
-        stored.changeShare(KIM, it -> it.wish(1));
+        stored.changeShare(KIM, it -> it.wish(StoredSale.ID, 1));
         take(KIM, 1);
         stored.list(Map.of(KIM, 2));
         stored.list(Map.of());
@@ -202,12 +178,12 @@ class ListRulesTest {
     @Test
     void after_the_end_a_customer_can_only_withdraw_a_wish() {
         stored.list(Map.of(KIM, 2));
-        stored.changeShare(KIM, it -> it.wish(1));
+        stored.changeShare(KIM, it -> it.wish(StoredSale.ID, 1));
         stored.at(END);
 
         var declined = stored.changeShare(KIM, LockedShare::decline);
-        var raised = stored.changeShare(KIM, it -> it.wish(2));
-        var withdrawn = stored.changeShare(KIM, it -> it.wish(0));
+        var raised = stored.changeShare(KIM, it -> it.wish(StoredSale.ID, 2));
+        var withdrawn = stored.changeShare(KIM, it -> it.wish(StoredSale.ID, 0));
 
         assertThat(declined).contains(new Refusal.Ended(END));
         assertThat(raised).contains(new Refusal.Ended(END));
@@ -243,7 +219,7 @@ class ListRulesTest {
     @Test
     void a_share_is_taken_in_parts_and_again_when_its_order_has_ended() {
         stored.list(Map.of(KIM, 3));
-        assertThat(take(KIM, 4)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(3)));
+        assertThat(take(KIM, 4)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(StoredSale.WINE, 3)));
         take(KIM, 2);
         var first = stored.orders.getLast();
 
@@ -263,10 +239,10 @@ class ListRulesTest {
     @Test
     void a_repeated_request_gets_the_same_order() {
         stored.list(Map.of(KIM, 3));
-        var first = stored.changeShare(KIM, it -> it.take(2, "key"));
+        var first = stored.changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key"));
 
-        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(2, "key"))).isEqualTo(first);
-        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(1, "key")))
+        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key"))).isEqualTo(first);
+        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 1), "key")))
                 .isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
         assertThat(stored.orders).hasSize(1);
     }
@@ -418,19 +394,7 @@ class ListRulesTest {
         assertThat(stored.sale.plan().endsAt()).isEqualTo(end);
         assertThat(stored.notices)
                 .containsExactly(
-                        new AllocationOffered(
-                                ID,
-                                KIM,
-                                3,
-                                "Noon",
-                                2,
-                                PRICE,
-                                end,
-                                closed,
-                                StoredSale.TITLE,
-                                null,
-                                StoredSale.WINE,
-                                null));
+                        new AllocationOffered(ID, KIM, 3, "Noon", List.of(new QueueEvent.OfferedShare(StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)), null, end, closed, null));
     }
 
     @Test
@@ -451,7 +415,7 @@ class ListRulesTest {
 
         stored.states.put(stored.orders.getFirst().id(), Draw.State.WRITTEN_OFF);
 
-        assertThat(take(KIM, 3)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(2)));
+        assertThat(take(KIM, 3)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(StoredSale.WINE, 2)));
         assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 
@@ -467,10 +431,10 @@ class ListRulesTest {
     }
 
     private Placing take(CustomerId customer, int quantity) {
-        return stored.changeShare(customer, it -> it.take(quantity, null));
+        return stored.changeShare(customer, it -> it.take(Map.of(StoredSale.ID, quantity), null));
     }
 
     private Optional<Refusal> wish(CustomerId customer, int quantity) {
-        return stored.changeShare(customer, it -> it.wish(quantity));
+        return stored.changeShare(customer, it -> it.wish(StoredSale.ID, quantity));
     }
 }

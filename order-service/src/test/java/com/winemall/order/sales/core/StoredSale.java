@@ -204,7 +204,9 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     Optional<Refusal> list(Map<CustomerId, Integer> rows) {
-        return change(it -> it.list().replace(new TreeMap<>(rows), STAFF));
+        var list = new NewList(new TreeMap<>());
+        rows.forEach((customer, units) -> list.rows().put(customer, List.of(units)));
+        return change(it -> list.applyTo(it.offer, STAFF)).map(NewList.RefusedColumn::why);
     }
 
     StoredSale then(Consumer<LockedSale> rule) {
@@ -217,15 +219,16 @@ final class StoredSale implements SaleRecords, ReleasePools {
     <R> R change(Function<LockedSale, R> rule) {
         var locked = new LockedOffer(new Offer(List.of(sale)), _ -> this, context()).first();
         var result = rule.apply(locked);
+        locked.offer.finish();
         sale = locked.current();
         store(locked.effects());
         return result;
     }
 
     <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
-        var locked = new LockedShares(sale, holdingsOf(customer), context());
+        var locked = new LockedShares(new Offer(List.of(sale)), _ -> holdingsOf(customer), context());
         var result = rule.apply(locked.of(customer));
-        store(locked.effects());
+        store(locked.effectsOf(sale));
         return result;
     }
 

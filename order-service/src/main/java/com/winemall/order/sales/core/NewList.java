@@ -1,0 +1,41 @@
+package com.winemall.order.sales.core;
+
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import com.winemall.contracts.CustomerId;
+import java.util.List;
+/// The merchant's list for an allocation, with a column for each wine.
+///
+/// @param rows the units of each item, by customer, in the order in which wishes are granted
+public record NewList(SequencedMap<CustomerId, List<Integer>> rows) {
+
+    /// Replaces the lists of all items, or of none. The column of a wine that was called off is
+    /// ignored, so that staff can go on using their file.
+    public Optional<RefusedColumn> applyTo(LockedOffer offer, String staff) {
+        var items = offer.items();
+        boolean isOver = items.stream().allMatch(LockedSale::isOver);
+        var columns =
+                IntStream.range(0, items.size()).filter(i -> isOver || !items.get(i).isOver()).toArray();
+        for (int i : columns) {
+            var refusal = items.get(i).list().whyNotReplacedBy(column(i));
+            if (refusal.isPresent()) {
+                return Optional.of(new RefusedColumn(i, refusal.get()));
+            }
+        }
+        for (int i : columns) {
+            items.get(i).list().replace(column(i), staff);
+        }
+        return Optional.empty();
+    }
+
+    private SequencedMap<CustomerId, Integer> column(int index) {
+        SequencedMap<CustomerId, Integer> column = new LinkedHashMap<>();
+        rows.forEach((customer, units) -> column.put(customer, units.get(index)));
+        return column;
+    }
+
+    /// @param index of the item, from 0
+    public record RefusedColumn(int index, Refusal why) {}
+}

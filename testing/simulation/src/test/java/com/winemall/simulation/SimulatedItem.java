@@ -1,0 +1,234 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleEffects;
+import com.winemall.order.sales.core.SaleRecords;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.Share;
+import com.winemall.order.sales.core.Wish;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import com.winemall.simulation.SimulatedService.Following;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.LineItem;
+import java.util.stream.Stream;
+
+/// The rows of one wine of a [SimulatedSale].
+final class SimulatedItem implements SaleRecords {
+
+    private final SimulatedOrders orders;
+    private final List<LogEntry> log = new ArrayList<>();
+    private final Map<CustomerId, Share> shares = new LinkedHashMap<>();
+    private final Map<CustomerId, Wish> wishes = new LinkedHashMap<>();
+    private final Set<CustomerId> hadTheirTurn = new HashSet<>();
+    private Sale sale;
+
+    SimulatedItem(SimulatedOrders orders, Sale planned) {
+        this.orders = orders;
+        this.sale = planned;
+    }
+
+    SaleId id() {
+        return sale.id();
+    }
+
+    ProductId wine() {
+        return sale.plan().productId();
+    }
+
+    void store(Sale row) {
+        sale = row;
+    }
+
+    void store(SaleEffects effects) {
+        shares.putAll(effects.shares());
+        shares.keySet().removeAll(effects.unlisted());
+        log.addAll(effects.log());
+        for (var wish : effects.wishes()) {
+            wishes.put(wish.customerId(), wish);
+            hadTheirTurn.add(wish.customerId());
+        }
+    }
+
+    /// Stores the wish of a customer of a release, which keeps its first quantity.
+    Following wish(CustomerId customer, int quantity) {
+        wishes.putIfAbsent(
+                customer,
+                new Wish(
+                        customer.value(), sale.id(), customer, quantity, orders.now(), null, null));
+        return Following.nothing();
+    }
+
+    // The records, as the SQL reads them.
+
+    @Override
+    public Holdings holdings() {
+        return new Holdings(shares(), draws());
+    }
+
+    @Override
+    public Holdings holdingsOf(CustomerId customer) {
+        return new Holdings(
+                shares().stream().filter(it -> it.customerId().equals(customer)).toList(),
+                draws().stream().filter(it -> it.customerId().equals(customer)).toList());
+    }
+
+    @Override
+    public boolean hasCustomers() {
+        return !orders().isEmpty();
+    }
+
+    @Override
+    public List<CustomerId> participants(UUID after, int max) {
+        return Stream.concat(
+                        orders().stream().map(Order::customerId),
+                        shares.keySet().stream().filter(_ -> sale.offers().sentAt() != null))
+                .distinct()
+                .sorted()
+                .filter(it -> after == null || it.value().compareTo(after) > 0)
+                .limit(max)
+                .toList();
+    }
+
+    @Override
+    public boolean isTransferTarget() {
+        return false;
+    }
+
+    @Override
+    public SaleStatus statusOf(SaleId other) {
+        throw new Violation("this sale transfers its rest to no other");
+    }
+
+    @Override
+    public boolean hasUndecidedOrders() {
+        return orders().stream().anyMatch(it -> it.status() == OrderStatus.PENDING);
+    }
+
+    @Override
+    public Set<OrderId> cancellableOrders(int max) {
+        return orders().stream()
+                .filter(it ->
+                        switch (it.status()) {
+                            case NOTPAYED, PREPARING, READY -> true;
+                            case PENDING -> it.cancellation() == null;
+                            default -> false;
+                        })
+                .limit(max)
+                .map(Order::id)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    @Override
+    public OrderCounts orderCounts() {
+        long open =
+                orders().stream()
+                        .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
+                        .count();
+        return new OrderCounts((int) open, 0, List.of());
+    }
+
+    @Override
+    public UnitsLeft unitsLeft() {
+        return new UnitsLeft(
+                sale.plan().quantity() - unitsInOrders(),
+                orders().stream()
+                        .map(this::state)
+                        .anyMatch(it -> it == Draw.State.UNPAID || it == Draw.State.ENDING));
+    }
+
+    @Override
+    public List<Wish> lockNextWishes(int max) {
+        return wishes.values().stream()
+                .filter(it ->
+                        !hadTheirTurn.contains(it.customerId()) && hasLiveOrder(it.customerId()))
+                .limit(max)
+                .toList();
+    }
+
+    boolean hasLiveOrder(CustomerId customer) {
+        return orders().stream()
+                .anyMatch(it -> it.customerId().equals(customer) && !it.status().isEnded());
+    }
+
+    /// The units that the orders may have out of the allotment.
+    int unitsInOrders() {
+        return orders().stream()
+                .filter(it -> state(it) != Draw.State.ENDED)
+                .mapToInt(this::unitsOf)
+                .sum();
+    }
+
+    /// Returns the units that the sale counts for an order.
+    private int unitsOf(Order order) {
+        var kept = order.unitsKept(lineOf(order));
+        return kept == null ? orders.unitsOrdered(order, wine()) : kept;
+    }
+
+    LineItem lineOf(Order order) {
+        return order.lines().stream().filter(it -> it.productId().equals(wine())).findAny().orElseThrow();
+    }
+
+    Draw.State state(Order order) {
+        return Draw.State.of(order.status(), order.dueAt() != null, lineOf(order).writtenOff() > 0);
+    }
+
+    List<Order> orders() {
+        return orders.all().stream().filter(it -> it.lines().stream().anyMatch(line -> id().equals(it.itemOf(line)))).toList();
+    }
+
+    List<Draw> draws() {
+        return log.stream()
+                .filter(entry -> entry.orderId() != null)
+                .map(it ->
+                        new Draw(
+                                it.action(),
+                                it.customerId(),
+                                it.orderId(),
+                                orders.unitsOrdered(orders.get(it.orderId()), wine()),
+                                unitsOf(orders.get(it.orderId())),
+                                it.requestKey(),
+                                state(orders.get(it.orderId()))))
+                .toList();
+    }
+
+    /// The units in a customer's orders of one origin that have not ended.
+    int ordered(CustomerId customer, OrderOrigin origin) {
+        return orders().stream()
+                .filter(it ->
+                        it.customerId().equals(customer)
+                                && it.origin() == origin
+                                && !it.status().isEnded())
+                .mapToInt(it -> lineOf(it).quantity())
+                .sum();
+    }
+
+    Sale current() {
+        return sale;
+    }
+
+    List<Share> shares() {
+        return List.copyOf(shares.values());
+    }
+
+    Collection<Wish> wishes() {
+        return wishes.values();
+    }
+}
