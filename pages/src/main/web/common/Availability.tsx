@@ -33,6 +33,7 @@ function describe({ of: wine, release, share }: Props) {
   if (share) return [share.quantity - share.taken, text.yours({ pack: wine.packSize })];
   if (wine.available > 0) return [wine.available, messages.left({ pack: wine.packSize })];
   if (!release) return [!wine.forSale ? text.offSale : text.soldOut, queue(wine)];
+  if (release.ballot) return [text.inBallot];
   if (release.status === "SCHEDULED")
     return [`${weekday(release.startsAt)} ${time(release.startsAt)}`, text.onSale];
   return release.status === "OPEN"

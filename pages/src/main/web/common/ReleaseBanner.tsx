@@ -4,13 +4,14 @@ import { messages } from "../messages";
 import type { SaleEvent, Wine } from "./api";
 import { now } from "./clock";
 import { Countdown, useSecondsLeft } from "./Countdown";
-import { longDay, number, time, weekday, money } from "./format";
+import { dayAndTime, longDay, number, time, weekday, money } from "./format";
 import { Bottle } from "./pictures";
 import { Tally } from "./Tally";
 import { openingOf } from "./openingOf";
 import { titleOf } from "./wineTexts";
 import { isDrawn } from "./lottery";
 import { PerLitre } from "./Price";
+import { hasWineList, summaryOf } from "./sales";
 
 const A_WEEK = 7 * 86_400_000;
 
@@ -25,54 +26,68 @@ type Props = Release & {
 /** The next release, as the shelf and the console's preview show it. */
 export function ReleaseBanner({ event, wine, RemindMe, Heading = "h1" }: Props) {
   const opensAt = openingOf(event);
-  const seconds = useSecondsLeft(opensAt);
   const text = messages.release;
   const title = <span class="name">{wine ? titleOf(wine) : event.name}</span>;
   const isOpen = event.status !== "SCHEDULED" && opensAt === event.startsAt;
   const isSoon = Date.parse(opensAt) - now() < A_WEEK;
   const day = isSoon ? weekday(opensAt) : longDay(opensAt);
   const price = event.price ?? wine?.price;
+  const hasList = hasWineList(event);
+  const closesAt = isOpen ? event.ballot?.entriesUntil : undefined;
+  const seconds = useSecondsLeft(closesAt ?? opensAt);
 
   return (
     <section class="release-banner" aria-labelledby="release">
       {wine && <Bottle of={wine} />}
       <div class="status-panel stack">
         <Heading id="release">
-          {isOpen
-            ? withElement(title, (name) => text.open({ wine: name }))
-            : withElement(title, (name) =>
-                text.upcoming({
-                  when: `${day} ${time(opensAt)}`,
-                  count: event.quantity,
-                  wine: name,
-                  pack: wine?.packSize ?? 1,
-                }),
-              )}
+          {closesAt
+            ? text.enterBy({ name: event.name, until: dayAndTime(closesAt) })
+            : hasList
+              ? isOpen
+                ? text.open({ wine: event.name })
+                : `${day} ${time(opensAt)}, ${event.name}`
+              : isOpen
+                ? withElement(title, (name) => text.open({ wine: name }))
+                : withElement(title, (name) =>
+                    text.upcoming({
+                      when: `${day} ${time(opensAt)}`,
+                      count: event.quantity,
+                      wine: name,
+                      pack: wine?.packSize ?? 1,
+                    }),
+                  )}
         </Heading>
-        {isOpen ? (
-          <p class="number">
-            {number(event.remaining)}
-            <small>{messages.left({ pack: wine?.packSize ?? 1 })}</small>
-          </p>
+        {isOpen && !closesAt ? (
+          !hasList && (
+            <p class="number">
+              {number(event.remaining)}
+              <small>{messages.left({ pack: wine?.packSize ?? 1 })}</small>
+            </p>
+          )
         ) : (
           <Countdown seconds={seconds} />
         )}
-        <Tally count={event.remaining} of={event.quantity} />
+        {!hasList && <Tally count={event.remaining} of={event.quantity} />}
         <div class="row">
           <p class="soft">
-            {price &&
-              text.terms({
-                price: money(price),
-                perCustomer: event.perCustomer,
-                pack: wine?.packSize ?? 1,
-                isDrawn: isDrawn(event),
-              })}
-            <PerLitre price={price} of={wine} />
+            {hasList
+              ? summaryOf(event)
+              : price &&
+                text.terms({
+                  price: money(price),
+                  perCustomer: event.perCustomer,
+                  pack: wine?.packSize ?? 1,
+                  isDrawn: isDrawn(event),
+                })}
+            {!hasList && <PerLitre price={price} of={wine} />}
           </p>
           <div class="row push">
-            {!isOpen && <RemindMe event={{ ...event, startsAt: opensAt }} wine={wine} />}
+            {!isOpen && (
+              <RemindMe event={{ ...event, startsAt: opensAt }} wine={hasList ? undefined : wine} />
+            )}
             <a class="button primary" href={`/events/${event.id}`}>
-              {isOpen ? text.go : text.about}
+              {isOpen && !closesAt ? text.go : text.about}
             </a>
           </div>
         </div>

@@ -49,6 +49,7 @@ export type Claim = Narrowed<
 >;
 
 export type SaleEvent = Api["EventView"];
+export type BallotView = NonNullable<SaleEvent["ballot"]>;
 export type OwnAllocation = Api["OwnAllocation"];
 
 export type OwnWish = Api["OwnWish"];

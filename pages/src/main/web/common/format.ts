@@ -60,6 +60,7 @@ export const longDay = dates({ weekday: "long", month: "long", day: "numeric" })
 /** 4 December */
 export const day = dates({ month: "long", day: "numeric" });
 /** 4 December 2026 */
+export const dayAndTime = (at: string) => `${longDay(at)}, ${time(at)}`;
 export const date = dates({ year: "numeric", month: "long", day: "numeric" });
 /** Fri */
 export const weekday = dates({ weekday: "short" });

@@ -17,7 +17,7 @@ export function WhoMayEnter({ event }: { event: SaleEvent }) {
 }
 
 /** Says when a release opens to which customers, unless it opens to all at once. */
-export const Tiers = ({ event: { tiers }, pack }: { event: SaleEvent; pack: number }) =>
+export const Tiers = ({ event: { tiers, items }, pack }: { event: SaleEvent; pack: number }) =>
   tiers?.length ? (
     <div>
       {tiers.map(({ grade, groupId, opensAt, quantity }) => (
@@ -25,7 +25,8 @@ export const Tiers = ({ event: { tiers }, pack }: { event: SaleEvent; pack: numb
           {messages.release.tier({
             who: groupId ? "group" : grade === "VIP" ? "vip" : "all",
             when: `${day(opensAt)} ${time(opensAt)}`,
-            count: quantity ?? 0,
+            // The quantity is that of the first wine.
+            count: items?.[1] ? 0 : (quantity ?? 0),
             pack,
           })}
         </p>

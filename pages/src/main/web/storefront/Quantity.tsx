@@ -8,18 +8,19 @@ type Props = {
   id: string;
   label: string;
   value: number;
+  least?: number;
   available: number;
   onChange: (value: number) => void;
 };
 
 /** The number of bottles: a field, and two buttons that change it by one. */
-export function Quantity({ id, label, value, available, onChange }: Props) {
+export function Quantity({ id, label, value, least = 1, available, onChange }: Props) {
   const [typed, setTyped] = useState<string>();
   const text = messages.quantity;
   const isTooMany = value > available;
   const change = (next: number) => {
     setTyped(undefined);
-    onChange(Math.min(MOST, Math.max(1, next)));
+    onChange(Math.min(MOST, Math.max(least, next)));
   };
   return (
     <div class="field">
@@ -38,7 +39,7 @@ export function Quantity({ id, label, value, available, onChange }: Props) {
           onInput={({ currentTarget }) => {
             setTyped(currentTarget.value);
             const next = Number(currentTarget.value);
-            if (Number.isInteger(next) && next >= 1 && next <= MOST) onChange(next);
+            if (Number.isInteger(next) && next >= least && next <= MOST) onChange(next);
           }}
           onBlur={() => setTyped(undefined)}
         />

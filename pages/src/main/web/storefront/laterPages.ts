@@ -18,14 +18,17 @@ import { BasketPage } from "./basket/BasketPage";
 import { BeforeOpening } from "./BeforeOpening";
 import { FirstComePage } from "./FirstComePage";
 import { PrivacyPage, TermsPage } from "./LegalPages";
+import { OfferPage } from "./offer/OfferPage";
 import { OrderPage } from "./order/OrderPage";
 import { OrdersPage } from "./order/OrdersPage";
 import { ReleasesPage } from "./release/ReleasesPage";
 
 /** The pages that are not part of the first download, by their names in paths.json. A shop
- * that has not opened shows all its pages inside `beforeOpening`. */
+ * that has not opened shows all its pages inside `beforeOpening`, and `offer` has the path of a
+ * release. */
 export const laterPages = {
   beforeOpening: BeforeOpening,
+  offer: OfferPage,
   basket: BasketPage,
   releases: ReleasesPage,
   allocations: AllocationsPage,
@@ -71,3 +74,4 @@ export { ReleaseBox } from "./wine/ReleaseBox";
 export { SoldOutBox } from "./wine/SoldOutBox";
 export { Reminder } from "./release/Reminder";
 export { Invitation } from "./release/Invitation";
+export { InQueue, WaitingRoom } from "./release/queues";

@@ -5,6 +5,7 @@ import { longDay, time } from "../../common/format";
 import { Label } from "../../common/pictures";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import { hasWineList } from "../../common/sales";
 import { titleOf } from "../../common/wineTexts";
 import { openingOf } from "../../common/openingOf";
 import { cancelReminder } from "../release/Reminder";
@@ -36,7 +37,7 @@ function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
         <a class="name" href={`/events/${id}`}>
-          {wine ? titleOf(wine) : event.name}
+          {wine && !hasWineList(event) ? titleOf(wine) : event.name}
         </a>
         <p class="soft">
           {longDay(opensAt)} {time(opensAt)}

@@ -1,20 +1,19 @@
 import { useId, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { releaseTexts } from "../../messages/later";
+import { offerTexts, releaseTexts } from "../../messages/later";
 import type { OwnAllocation } from "../../common/api";
 import { Failure } from "../../common/Failure";
-import { longDay, money, time } from "../../common/format";
+import { dayAndTime, money } from "../../common/format";
 import { Label } from "../../common/pictures";
-import { postOnce } from "../../common/postOnce";
-import { go } from "../../common/router";
-import { call } from "../../common/session";
-import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Quantity } from "../Quantity";
 import { Wish } from "../release/Wish";
 import { titleOf } from "../../common/wineTexts";
 import { PerLitre } from "../../common/Price";
+import { sharesOf } from "../../common/sales";
+import { SeveralShares } from "./SeveralShares";
+import { useShare } from "./useShare";
 
 type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
 
@@ -22,7 +21,10 @@ type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
  * Shows a customer's share of an allocation. The customer can order all, some or none of it, and
  * ask for more.
  */
-export function AllocationCard({ allocation, reload }: Props) {
+export const AllocationCard = (props: Props & { isBrief?: boolean }) =>
+  sharesOf(props.allocation).length > 1 ? <SeveralShares {...props} /> : <OneShare {...props} />;
+
+function OneShare({ allocation, reload }: Props) {
   const { eventId, name, productId, price, status, quantity, taken, wished, orders } = allocation;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
@@ -63,7 +65,14 @@ export function AllocationCard({ allocation, reload }: Props) {
         {canTake && (
           <Take pack={pack} key={quantity - taken} allocation={allocation} reload={reload} />
         )}
-        {isOpen && <Wish event={eventId} detail={text.wishOrder({ pack })} pack={pack} />}
+        {isOpen && (
+          <Wish
+            event={eventId}
+            productId={productId}
+            detail={text.wishOrder({ pack })}
+            pack={pack}
+          />
+        )}
         {status === "GRANTING" && wished > allocation.granted && <p>{text.wishPending}</p>}
       </div>
     </section>
@@ -81,7 +90,7 @@ const CalledOff = ({ words }: { words: string }) => (
 
 function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation, pack: number) {
   const text = releaseTexts.allocation;
-  const until = `${longDay(endsAt)}, ${time(endsAt)}`;
+  const until = dayAndTime(endsAt);
   if (calledOff) return text.calledOff;
   if (status !== "OPEN") return text.ended({ at: until });
   if (quantity === 0) return text.canWish({ until });
@@ -91,31 +100,19 @@ function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation,
 }
 
 function Take({ allocation, reload, pack }: Props & { pack: number }) {
-  const { eventId, quantity, taken, price, declined } = allocation;
+  const { eventId, productId, quantity, taken, price, declined } = allocation;
   const left = quantity - taken;
   const [wanted, setWanted] = useState(left);
-  const { isBusy, problem, run } = useAction();
+  const { take, decline, isBusy, problem } = useShare(eventId, reload);
   const id = useId();
   const text = releaseTexts.allocation;
-  const path = apiPath("/api/events/{id}/entries", { id: eventId });
-
-  const take = async () => {
-    try {
-      const entry = await postOnce(path, { quantity: wanted });
-      go(`/orders/${entry.orderId}`);
-    } finally {
-      void reload();
-    }
-  };
-  const decline = async () => {
-    await call("DELETE", apiPath("/api/events/{id}/entries/me", { id: eventId }));
-    await reload();
-  };
+  const minimum = Math.min(Math.ceil((allocation.minimumBottles || 1) / pack), left);
 
   return (
     <>
       <p class="soft" role="status">
-        {declined ? text.declined : text.noHurry}
+        {declined ? text.declined : text.noHurry}{" "}
+        {minimum > 1 && offerTexts.minimum({ count: minimum * pack })}
       </p>
       <div class="row">
         {left > 1 && (
@@ -123,6 +120,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
             id={id}
             label={text.howMany({ pack })}
             value={wanted}
+            least={minimum}
             available={left}
             onChange={(next) => setWanted(Math.min(next, left))}
           />
@@ -131,17 +129,12 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
           class="button primary"
           type="button"
           aria-disabled={isBusy}
-          onClick={() => void run(take)}
+          onClick={() => take([{ productId, quantity: wanted }])}
         >
           {text.take({ count: wanted, total: money(wanted * price), pack })}
         </button>
         {!declined && taken === 0 && (
-          <button
-            class="button"
-            type="button"
-            aria-disabled={isBusy}
-            onClick={() => void run(decline)}
-          >
+          <button class="button" type="button" aria-disabled={isBusy} onClick={decline}>
             {text.decline}
           </button>
         )}

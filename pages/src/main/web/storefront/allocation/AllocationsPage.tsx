@@ -2,6 +2,7 @@ import { releaseTexts } from "../../messages/later";
 import type { OwnAllocation } from "../../common/api";
 import { Page } from "../../common/Page";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
+import { sharesOf } from "../../common/sales";
 import { Unloaded } from "../Unloaded";
 import { AllocationCard } from "./AllocationCard";
 
@@ -32,9 +33,15 @@ export function OpenAllocations({ data = [], reload }: Loaded<OwnAllocation[]>) 
   return (
     <>
       {data
-        .filter(({ status, orders }) => status === "OPEN" || orders.some(({ paid }) => !paid))
+        .filter(
+          (allocation) =>
+            allocation.status === "OPEN" ||
+            sharesOf(allocation)
+              .flatMap((it) => it.orders)
+              .some(({ paid }) => !paid),
+        )
         .map((it) => (
-          <AllocationCard key={it.eventId} allocation={it} reload={reload} />
+          <AllocationCard key={it.eventId} allocation={it} reload={reload} isBrief />
         ))}
     </>
   );

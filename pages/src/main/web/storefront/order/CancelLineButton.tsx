@@ -3,15 +3,17 @@ import type { OrderLine } from "../../common/api";
 import { money } from "../../common/format";
 import { orderedTitleOf } from "../../common/wineTexts";
 import { cancel, isPaid } from "./CancelButton";
-import { unitsOf } from "./facts";
+import { bottlesOf } from "./facts";
 import { GiveUpButton } from "./GiveUpButton";
 import type { OrderProps } from "./OrderProps";
 
-/** Cancels units of one line. At least one unit of the order stays. */
+/** Cancels units of one line. The order keeps its minimum, and at least one bottle. */
 export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderLine }) {
   const { order } = props;
   const text = orderTexts.shrinking;
-  const max = Math.min(line.quantity, unitsOf(order) - 1);
+  const spare = bottlesOf(order) - (order.minimumBottles || 1);
+  const max = Math.min(line.quantity, Math.floor(spare / (line.packSize ?? 1)));
+  if (max < 1) return null;
   return (
     <GiveUpButton
       order={order}

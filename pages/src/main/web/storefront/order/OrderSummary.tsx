@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { delivery, orderTexts } from "../../messages/later";
+import { delivery, offerTexts, orderTexts } from "../../messages/later";
 import { placeIn } from "../../common/address";
 import type { Order, Refund, Wine } from "../../common/api";
 import { type BoughtLine, boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
@@ -46,6 +46,9 @@ export function OrderSummary({
           </Line>
         ))}
       </ul>
+      {canCancelLines && !!order.minimumBottles && (
+        <p class="soft">{offerTexts.keepsMinimum({ count: order.minimumBottles })}</p>
+      )}
       {isReturnOwed && <p class="notice">{orderTexts.withdrawal.refundedInAdvance}</p>}
       {order.replaces && (
         <p class="notice">

@@ -17,6 +17,9 @@ export const hasRecordedMoney = (entries: TimelineEntry[]) =>
 export const hasEnded = ({ status }: Order) =>
   ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status);
 
+export const isUnpaid = ({ status }: Order) =>
+  ["PENDING", "RESERVED", "NOTPAYED", "PAYING"].includes(status);
+
 export const unitsOf = ({ lines }: Order) => lines.reduce((sum, { quantity }) => sum + quantity, 0);
 
 export const bottlesOf = ({ lines }: { lines: { quantity: number; packSize?: number }[] }) =>

@@ -1,21 +1,22 @@
-import { releaseTexts } from "../../messages/later";
+import { offerTexts, releaseTexts } from "../../messages/later";
 import type { Order, SaleEvent } from "../../common/api";
-import { unitsOf } from "../order/facts";
+import { hasEnded, isUnpaid, unitsOf } from "../order/facts";
 import { Quantity } from "../Quantity";
 import { limitOf } from "../../common/openingOf";
-import type { Wanted } from "./useEntry";
+import type { Wanted } from "./useWanted";
 
 const text = releaseTexts.choice;
 
 type Props = {
   wanted: Wanted;
+  minimum: number;
   limit: number;
   choose: (next: Wanted) => void;
   pack: number;
 };
 
 /** Asks how many units of a release the customer wants, and whether fewer would do. */
-export const Choice = ({ wanted, limit, choose, pack }: Props) => (
+export const Choice = ({ wanted, minimum, limit, choose, pack }: Props) => (
   <>
     <Quantity
       id="quantity"
@@ -24,6 +25,7 @@ export const Choice = ({ wanted, limit, choose, pack }: Props) => (
       available={limit}
       onChange={(next) => choose({ ...wanted, quantity: Math.min(next, limit) })}
     />
+    {minimum > 1 && <p class="soft">{offerTexts.minimum({ count: minimum * pack })}</p>}
     {wanted.quantity > 1 && (
       <label class="check">
         <input
@@ -43,9 +45,8 @@ type AgainProps = { event: SaleEvent; order: Order; startAgain: (bought: number)
 
 /** Offers another entry if the customer's order has ended, or is paid and below the limit. */
 export function EnterAgain({ event, order, startAgain }: AgainProps) {
-  const isUnpaid = ["PENDING", "RESERVED", "NOTPAYED", "PAYING"].includes(order.status);
-  const bought = ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(order.status) ? 0 : unitsOf(order);
-  if (event.status === "CLOSED" || isUnpaid || bought >= limitOf(event)) return null;
+  const bought = hasEnded(order) ? 0 : unitsOf(order);
+  if (event.status === "CLOSED" || isUnpaid(order) || bought >= limitOf(event)) return null;
   return (
     <div class="row">
       <button class="button" type="button" onClick={() => startAgain(bought)}>

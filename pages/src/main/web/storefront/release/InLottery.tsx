@@ -14,7 +14,8 @@ const text = releaseTexts.lot;
 type Props = {
   event: string;
   entry: Extract<Entry, { outcome: "IN_LOTTERY" }>;
-  pack: number;
+  /** Is absent for a release of several wines, whose page lists the units by wine. */
+  pack?: number;
   reload: () => Promise<unknown>;
 };
 
@@ -23,9 +24,11 @@ export function InLottery({ event, entry, pack, reload }: Props) {
   return (
     <StatusPanel title={text.entered}>
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
-      <p>
-        {text.asked({ units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }) })}
-      </p>
+      {pack && (
+        <p>
+          {text.asked({ units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }) })}
+        </p>
+      )}
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
       <div class="row">
         <LeaveQueue

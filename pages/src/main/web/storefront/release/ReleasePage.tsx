@@ -16,12 +16,16 @@ import { ReleaseStatus } from "./ReleaseStatus";
 import { isDrawn } from "../../common/lottery";
 import { Tiers, WhoMayEnter } from "../../common/releaseConditions";
 import { PerLitre } from "../../common/Price";
+import { hasWineList } from "../../common/sales";
+import { LaterPage } from "../LaterPage";
+import { RemindMe } from "./RemindMe";
 
 /**
  * Returns how often the release is polled, in milliseconds. A connected page has it pushed instead.
  */
 function pace(event: SaleEvent) {
   if (event.status === "CLOSED") return undefined;
+  if (event.ballot) return 30_000;
   return Date.parse(openingOf(event)) - now() > 60_000 ? 30_000 : 5_000;
 }
 
@@ -29,15 +33,22 @@ function pace(event: SaleEvent) {
 export function ReleasePage({ id }: { id: string }) {
   const loaded = useLoaded(apiPath("/api/events/{id}", { id }), pace, true);
   const event = loaded.data;
-  const product = useLoaded(event && apiPath("/api/products/{id}", { id: event.productId }));
+  if (!event) return <Unloaded loaded={loaded} />;
+  if (!hasWineList(event)) return <OneWine event={event} reload={loaded.reload} />;
+  return <LaterPage name="offer" params={{ event, reload: loaded.reload, RemindMe }} />;
+}
+
+function OneWine({ event, reload }: { event: SaleEvent; reload: () => Promise<void> }) {
+  const product = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
   const wine = product.data;
   const results = useLoaded(
-    event?.status === "CLOSED" ? apiPath("/api/events/{id}/statistics", { id }) : undefined,
+    event.status === "CLOSED"
+      ? apiPath("/api/events/{id}/statistics", { id: event.id })
+      : undefined,
   );
-  const hasGroup = !!event?.tiers?.some((tier) => tier.groupId);
-  const later = useLaterPages(hasGroup || event?.status === "CLOSED");
+  const hasGroup = !!event.tiers?.some((tier) => tier.groupId);
+  const later = useLaterPages(hasGroup || event.status === "CLOSED");
   const wasShown = useRef(false);
-  if (!event) return <Unloaded loaded={loaded} />;
   if (!wine) return <Unloaded loaded={product} />;
   // The page waits for the results of a closed release, because showing them later would push the
   // rest of the page down.
@@ -78,7 +89,7 @@ export function ReleasePage({ id }: { id: string }) {
         <div class="stack wider">
           <WhoMayEnter event={event} />
           {hasGroup && typeof later === "object" && <later.Invitation to={event} />}
-          <ReleaseStatus event={event} wine={wine} reload={loaded.reload} />
+          <ReleaseStatus event={event} wine={wine} reload={reload} />
           <Tiers event={event} pack={wine.packSize} />
           {results.data && later && later !== "failed" && (
             <later.Aftermath pack={wine.packSize} event={event} data={results.data} />

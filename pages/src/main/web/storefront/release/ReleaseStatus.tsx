@@ -1,16 +1,14 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { apiPath } from "../../common/apiPath";
-import { offersDirectPayment, shop } from "../../common/shop";
+import { offersDirectPayment } from "../../common/shop";
 import { messages } from "../../messages";
 import type { Entry, SaleEvent, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
-import { duration, longDay, ordinalEnding, secondsOf, time, money } from "../../common/format";
+import { longDay, time, money } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
 import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
-import { logInFirst, member } from "../../common/member";
-import { LeaveQueue } from "../LeaveQueue";
+import { logInFirst } from "../../common/member";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";
@@ -19,8 +17,10 @@ import { useDeliveryCost } from "../useFulfilmentChoice";
 import { RemindMe } from "./RemindMe";
 import { openingOf } from "../../common/openingOf";
 import { useEntry } from "./useEntry";
+import { useWanted } from "./useWanted";
+import { CalledOff, Checklist, LotteryRules, PlaceReceipt, Unpaid } from "./parts";
 import { laterPart } from "../laterPart";
-import { announcedHash, isDrawn, lotterySeconds } from "../../common/lottery";
+import { isDrawn, lotterySeconds } from "../../common/lottery";
 import { hasEnded, unitsOf } from "../order/facts";
 import { mayHavePlace } from "../places";
 
@@ -30,17 +30,21 @@ const Choice = laterPart((later) => later.Choice);
 const EnterAgain = laterPart((later) => later.EnterAgain);
 const InLottery = laterPart((later) => later.InLottery);
 const LotReceipt = laterPart((later) => later.LotReceipt);
+const InQueue = laterPart((later) => later.InQueue);
+const WaitingRoom = laterPart((later) => later.WaitingRoom);
 const Wish = laterPart((later) => later.Wish);
 
 type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
 
 /** The status of the event and of the customer's entry, with the button to enter. */
 export function ReleaseStatus({ event, wine, reload }: Props) {
-  const own = useEntry(event, reload);
+  const chosen = useWanted(event, wine.packSize);
+  const request = chosen.wanted.quantity > 1 ? chosen.wanted : { quantity: 1 };
+  const own = useEntry(event, reload, request, chosen.bought > 0);
   const mayHaveLot = isDrawn(event) && isLoggedIn() && mayHavePlace(event.id);
   return (
     <>
-      <Status event={event} wine={wine} own={own} />
+      <Status event={event} wine={wine} own={own} chosen={chosen} />
       {mayHaveLot && own.entry?.outcome !== "ADMITTED" && <LotReceipt event={event.id} />}
     </>
   );
@@ -50,12 +54,14 @@ function Status({
   event,
   wine,
   own,
-}: Omit<Props, "reload"> & { own: ReturnType<typeof useEntry> }) {
+  chosen,
+}: Omit<Props, "reload"> & {
+  own: ReturnType<typeof useEntry>;
+  chosen: ReturnType<typeof useWanted>;
+}) {
   const { entry, isNew, enter, reload, isBusy } = own;
-  const { quantity, acceptsFewer } = own.choice.wanted;
-  const choice = isLoggedIn() && own.choice.limit > 1 && (
-    <Choice {...own.choice} pack={wine.packSize} />
-  );
+  const { quantity, acceptsFewer } = chosen.wanted;
+  const choice = isLoggedIn() && chosen.limit > 1 && <Choice {...chosen} pack={wine.packSize} />;
   const opensAt = openingOf(event);
   const secondsLeft = useSecondsLeft(opensAt);
   const price = (event.price ?? wine.price) * quantity;
@@ -75,19 +81,16 @@ function Status({
       : own.problem;
   const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
   if (event.calledOff) {
-    return (
-      <StatusPanel title={text.calledOff} settled>
-        <p class="notice">{event.calledOff}</p>
-        <p>
-          {text.calledOffDetail} <a href="/orders">{text.yourOrders}</a>
-        </p>
-      </StatusPanel>
-    );
+    return <CalledOff words={event.calledOff} />;
   }
   if (entry?.outcome === "ADMITTED") {
+    const startAgain = (bought: number) => {
+      chosen.setBought(bought);
+      own.startAgain();
+    };
     return (
       <>
-        <Admitted event={event} startAgain={own.startAgain} entry={entry} pack={wine.packSize} />
+        <Admitted event={event} startAgain={startAgain} entry={entry} pack={wine.packSize} />
         <Wish pack={wine.packSize} event={event.id} isNew={isNew} />
       </>
     );
@@ -172,10 +175,6 @@ type BeforeProps = { event: SaleEvent; wine: Wine; seconds: number; choice: Comp
 function Before({ event, wine, seconds, choice }: BeforeProps) {
   const text = messages.release;
   const start = time(event.startsAt);
-  const lottery = lotterySeconds(event);
-  const hash = announcedHash(event);
-  const isMember = isLoggedIn();
-  const isUnconfirmed = member.use()?.emailConfirmed === false;
   return (
     <StatusPanel title={text.opens({ date: longDay(event.startsAt), at: start })}>
       <Countdown seconds={seconds} />
@@ -183,105 +182,14 @@ function Before({ event, wine, seconds, choice }: BeforeProps) {
         {text.opensAt({ at: start })}
       </button>
       {choice}
-      <ul class="checklist">
-        <li class={isMember ? "done" : ""}>
-          {isMember ? (
-            text.signedIn
-          ) : (
-            <a href={`/login?then=/events/${event.id}`}>{text.signInNow}</a>
-          )}
-        </li>
-        {isUnconfirmed && (
-          <li>
-            <a href="/account">{text.confirmNow}</a>
-          </li>
-        )}
-      </ul>
+      <Checklist event={event} />
       <div class="row">
         <RemindMe event={event} wine={wine} />
       </div>
-      <p class="soft">
-        {lottery > 1
-          ? text.lottery.before({ window: duration(lottery) })
-          : text.leaveOpen({ at: start })}
-      </p>
-      {hash && (
-        <details>
-          <summary>{text.lottery.fair}</summary>
-          <p>{text.lottery.hash}</p>
-          <p class="hash">
-            <code>{hash}</code>
-          </p>
-        </details>
-      )}
+      <LotteryRules event={event} />
     </StatusPanel>
   );
 }
-
-function WaitingRoom(props: {
-  pack: number;
-  event: SaleEvent;
-  entry: Extract<Entry, { outcome: "QUEUED" }>;
-  reload: () => Promise<unknown>;
-}) {
-  const { event, entry } = props;
-  const text = messages.release.waitingRoom;
-  return (
-    <StatusPanel title={text.title}>
-      <p class="number">
-        {entry.position}
-        <small>{ordinalEnding(entry.position)}</small>
-      </p>
-      <progress aria-label={text.title} />
-      <p>
-        <strong>{text.turn({ seconds: entry.retryAfter })}</strong>
-      </p>
-      <p>{text.left({ left: event.remaining, ahead: entry.position - 1, pack: props.pack })}</p>
-      <p class="soft">{text.placeIsKept}</p>
-      <div class="row">
-        <LeaveQueue
-          place={apiPath("/api/events/{id}/entries/me", { id: event.id })}
-          reload={props.reload}
-        />
-      </div>
-    </StatusPanel>
-  );
-}
-
-type InQueueProps = {
-  pack: number;
-  event: SaleEvent;
-  position: number;
-  reload: () => Promise<unknown>;
-};
-
-function InQueue({ event, position, reload, pack }: InQueueProps) {
-  const text = messages.release;
-  return (
-    <StatusPanel title={text.inLine({ count: event.quantity, pack })}>
-      <p class="number">
-        {position}
-        <small>{ordinalEnding(position)}</small>
-      </p>
-      <Unpaid event={event} />
-      <p class="soft">
-        {text.inLineDetail}{" "}
-        {event.paymentWindow &&
-          text.timeToPay({ window: duration(secondsOf(event.paymentWindow)) })}
-      </p>
-      <div class="row">
-        <LeaveQueue
-          place={apiPath("/api/events/{id}/entries/me", { id: event.id })}
-          reload={reload}
-        />
-      </div>
-    </StatusPanel>
-  );
-}
-
-/** The number of bottles that may become available again. */
-const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
-  unpaid === undefined ? null : <p>{messages.release.unpaid({ count: unpaid, pack: 1 })}</p>;
 
 function Admitted({
   entry,
@@ -306,15 +214,7 @@ function Admitted({
         title={text.admitted({ place: entry.number, count: unitsOf(order), pack })}
       />
       <EnterAgain {...again} order={order} />
-      <p class="soft">
-        <a
-          href={`data:application/jose,${encodeURIComponent(entry.receipt)}`}
-          download={`${shop.shopName}-receipt.txt`}
-        >
-          {text.saveReceipt}
-        </a>{" "}
-        {text.receiptDetail}
-      </p>
+      <PlaceReceipt receipt={entry.receipt} />
     </>
   );
 }

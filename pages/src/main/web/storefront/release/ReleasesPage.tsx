@@ -1,6 +1,6 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import { releaseTexts } from "../../messages/later";
+import { ballotTexts, releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
 import { longDay, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -9,6 +9,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
 import { titleOf } from "../../common/wineTexts";
 import { PerLitre } from "../../common/Price";
+import { hasWineList, summaryOf, itemsOf } from "../../common/sales";
 
 /** All sale events, the next one first. */
 export function ReleasesPage() {
@@ -47,18 +48,21 @@ const LOOKS = {
 
 function Row({ event }: { event: SaleEvent }) {
   const { data: wine, problem } = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
-  if (problem?.code === "PRODUCT_NOT_FOUND") return null;
-  const price = event.price ?? wine?.price;
+  const hasList = hasWineList(event);
+  if (problem?.code === "PRODUCT_NOT_FOUND" && itemsOf(event).length === 1) return null;
+  const price = itemsOf(event).length > 1 ? undefined : (event.price ?? wine?.price);
   return (
     <li class="line">
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
         <a class="name" href={`/events/${event.id}`}>
-          {wine ? titleOf(wine) : event.name}
+          {wine && !hasList ? titleOf(wine) : event.name}
         </a>
         <p class="soft">
           {longDay(event.startsAt)} {time(event.startsAt)},{" "}
-          {messages.units({ count: event.quantity, pack: wine?.packSize ?? 1 })}
+          {hasList
+            ? summaryOf(event)
+            : messages.units({ count: event.quantity, pack: wine?.packSize ?? 1 })}
         </p>
       </div>
       <span>
@@ -67,7 +71,9 @@ function Row({ event }: { event: SaleEvent }) {
       </span>
       <div class="row">
         <span class={`badge ${LOOKS[event.status]}`}>
-          {releaseTexts.releases.statuses[event.status]}
+          {event.ballot && event.status !== "CLOSED"
+            ? ballotTexts.stage({ stage: event.ballot.stage })
+            : releaseTexts.releases.statuses[event.status]}
         </span>
       </div>
     </li>

@@ -14,6 +14,8 @@ type Props = {
   pack: number;
 
   event: string;
+  /** Names the wine if the offer has several. */
+  productId?: string;
   detail?: string;
   /** Whether the customer has just entered for the first time, and so cannot have a wish yet. */
   isNew?: boolean;
@@ -22,8 +24,11 @@ type Props = {
 /**
  * Lets the customer say how many more bottles they would like. Staff grant them after the release.
  */
-export function Wish({ event, detail, isNew, pack }: Props) {
-  const path = apiPath("/api/events/{id}/wishes/me", { id: event });
+export function Wish({ event, productId, detail, isNew, pack }: Props) {
+  const path = apiPath("/api/events/{id}/wishes/me", {
+    id: event,
+    ...(productId && { productId }),
+  });
   const [mayExist, setMayExist] = useState(!isNew);
   const loaded = useLoaded(mayExist ? path : undefined);
   const wish: OwnWish | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);

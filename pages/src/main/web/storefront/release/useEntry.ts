@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Entry, SaleEvent } from "../../common/api";
+import type { Api, Entry, SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { isConnected, useChanges } from "../../common/live";
@@ -9,7 +9,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { mayHavePlace, rememberPlace } from "../places";
 import { useAction } from "../../common/useAction";
 import { lotterySeconds } from "../../common/lottery";
-import { limitOf } from "../../common/openingOf";
+import { itemsOf } from "../../common/sales";
 
 /** The event may open up to this many milliseconds after its start. */
 const OPENS_WITHIN = 10_000;
@@ -19,10 +19,19 @@ const POSITIONS_SENT = 200;
 
 const POSITION_PACE = 20_000;
 
-export type Wanted = { quantity: number; acceptsFewer: boolean };
-
-/** The customer's entry in a sale event, and the function that enters. */
-export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
+/**
+ * The customer's entry in a sale event, and the function that enters.
+ *
+ * @param request has to outlast a reload, because only the same request fetches the result of a
+ *   lottery
+ * @param wantsMore whether the customer enters again, and may still have an earlier entry
+ */
+export function useEntry(
+  event: SaleEvent,
+  reloadEvent: () => Promise<void>,
+  request: Api["NewEntry"],
+  wantsMore: boolean,
+) {
   const path = apiPath("/api/events/{id}/entries", { id: event.id });
   const ownPath = apiPath("/api/events/{id}/entries/me", { id: event.id });
   const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(event.id));
@@ -31,24 +40,6 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
   const [entered, setEntered] = useState<Entry | null>();
   const { isBusy, problem, run } = useAction();
   const entry = entered === undefined ? before.data : (entered ?? undefined);
-
-  /** The units of the paid order of a customer who has chosen to order more. */
-  const [bought, setBought] = useState(0);
-  const limit = limitOf(event) - bought;
-  // The choice outlasts a reload, because only the same request fetches the result of a lottery.
-  const key = `wanted:${event.id}`;
-  const [chosen, setChosen] = useState<Wanted>(
-    () => JSON.parse(localStorage.getItem(key) ?? "null") ?? { quantity: 1, acceptsFewer: true },
-  );
-  const wanted = { ...chosen, quantity: Math.min(chosen.quantity, limit) };
-  const choose = (next: Wanted) => {
-    localStorage.setItem(key, JSON.stringify(next));
-    setChosen(next);
-  };
-  const startAgain = (units: number) => {
-    setBought(units);
-    setEntered(null);
-  };
 
   const find = async () => {
     try {
@@ -63,13 +54,12 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
     run(async () => {
       rememberPlace(event.id);
       const ticket = entry?.outcome === "QUEUED" ? entry.ticket : undefined;
-      const body = wanted.quantity > 1 ? wanted : { quantity: 1 };
       for (;;) {
         try {
-          return setEntered(await enterOnce(path, body, ticket));
+          return setEntered(await enterOnce(path, request, ticket));
         } catch (error) {
           const code = error instanceof Refused ? error.problem.code : undefined;
-          if (code === "ALREADY_ENTERED" && !bought) {
+          if (code === "ALREADY_ENTERED" && !wantsMore) {
             setBack(true);
             return setEntered(await call("GET", ownPath));
           }
@@ -98,18 +88,22 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
     return () => clearTimeout(timer);
   }, [entry]);
 
+  // A pushed position does not name its wine, so the positions in several queues are polled.
+  const hasQueues = itemsOf(event).length > 1;
   useEffect(() => {
-    if (entry?.outcome !== "WAITING" || entry.position <= POSITIONS_SENT) return;
+    if (lastPosition(entry) <= (hasQueues ? 0 : POSITIONS_SENT)) return;
     const pace = POSITION_PACE * (1 + Math.random());
     const timer = setInterval(() => document.hidden || void run(find), pace);
     return () => clearInterval(timer);
   }, [entry]);
 
   useChanges((change) => {
-    if (change ? change.id === event.id : entry?.outcome === "WAITING") {
-      if (change?.status === "WAITING" && change.position) {
+    if (change ? change.id === event.id : lastPosition(entry) > 0) {
+      if (hasQueues) {
+        if (change?.status !== "WAITING" && change?.status !== "LEFT") void run(find);
+      } else if (change?.status === "WAITING" && change.position) {
         setEntered({ outcome: "WAITING", position: change.position });
-      } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !bought) {
+      } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !wantsMore) {
         // The whole queue leaves when the release closes, and there is no entry to ask for.
         setEntered(null);
       } else {
@@ -123,11 +117,17 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
   return {
     entry,
     isNew: !isBack,
-    choice: { wanted, limit, choose },
     enter,
-    startAgain,
+    startAgain: () => setEntered(null),
     reload,
     isBusy,
     problem,
   };
 }
+
+/** The customer's position in the queue in which they are furthest back, or 0 if they are in none. */
+const lastPosition = (entry: Entry | undefined) =>
+  Math.max(
+    entry?.outcome === "WAITING" ? entry.position : 0,
+    ...(entry?.items ?? []).map((it) => it.position ?? 0),
+  );

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import { apiPath, entered } from "../../common/apiPath";
 import { messages } from "../../messages";
+import type { SaleEvent } from "../../common/api";
 import { now } from "../../common/clock";
 import { time } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -18,6 +19,9 @@ import { Pagination } from "../../common/Pagination";
 import { RemindMe } from "../release/RemindMe";
 
 const everyHalfMinute = () => 30_000;
+
+/** A ballot takes entries for weeks, and must not hide the releases that open in that time. */
+const dueAt = ({ ballot, startsAt }: SaleEvent) => ballot?.entriesUntil ?? startsAt;
 
 /**
  * Whether the visitor is searching. It stays true while an emptied search field has the focus, so
@@ -45,8 +49,10 @@ export function ShelfPage() {
   const events = useLoaded("/api/events", everyHalfMinute);
   const releases = (events.data?.content ?? [])
     .filter(({ status }) => status !== "CLOSED")
-    .sort((a, b) => a.startsAt.localeCompare(b.startsAt));
-  const first = releases.find(({ status }) => status !== "SOLD_OUT");
+    .sort((a, b) => dueAt(a).localeCompare(dueAt(b)));
+  const first = releases.find(({ status, ballot }) =>
+    ballot ? ["PLANNED", "ENTERING"].includes(ballot.stage) : status !== "SOLD_OUT",
+  );
   const listed = wines.data?.content.find(({ id }) => id === first?.productId);
   const released = useLoaded(
     first && wines.data && !listed

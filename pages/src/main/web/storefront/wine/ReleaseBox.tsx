@@ -1,17 +1,25 @@
 import { messages } from "../../messages";
-import { releaseTexts } from "../../messages/later";
+import { ballotTexts, offerTexts, releaseTexts } from "../../messages/later";
 import type { SaleEvent, Wine } from "../../common/api";
-import { longDay, money, time } from "../../common/format";
+import { dayAndTime, longDay, money, time } from "../../common/format";
 import { isDrawn } from "../../common/lottery";
 import { PerLitre } from "../../common/Price";
+import { itemsOf } from "../../common/sales";
 
 /** Leads from a wine to its release, which has a price and a queue of its own. */
 export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }) => (
   <div class="buy-box stack">
     <p>
-      {release.status === "SCHEDULED"
-        ? releaseTexts.inRelease({ date: longDay(release.startsAt), at: time(release.startsAt) })
-        : releaseTexts.inOpenRelease}
+      {release.ballot
+        ? ballotTexts.inBallot({
+            from: dayAndTime(release.startsAt),
+            until: dayAndTime(release.ballot.entriesUntil),
+          })
+        : release.status === "SCHEDULED"
+          ? releaseTexts.inRelease({ date: longDay(release.startsAt), at: time(release.startsAt) })
+          : releaseTexts.inOpenRelease}{" "}
+      {itemsOf(release).length > 1 &&
+        offerTexts.oneOf({ count: itemsOf(release).length, name: release.name })}
     </p>
     <p>
       <strong>
@@ -19,7 +27,7 @@ export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }
           price: money(release.price ?? wine.price),
           perCustomer: release.perCustomer,
           pack: wine.packSize,
-          isDrawn: isDrawn(release),
+          isDrawn: !!release.ballot || isDrawn(release),
         })}
       </strong>
       <PerLitre price={release.price ?? wine.price} of={wine} />

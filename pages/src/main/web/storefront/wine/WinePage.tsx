@@ -64,7 +64,7 @@ export function WinePage({ id }: { id: string }) {
         </header>
         <div class="stack wide">
           {share && typeof later === "object" && (
-            <later.AllocationCard allocation={share} reload={allocations.reload} />
+            <later.AllocationCard allocation={share} reload={allocations.reload} isBrief />
           )}
           {share && later === "failed" && <a href="/allocations">{messages.wine.toShare}</a>}
           {wine.available > 0 ? (

@@ -146,6 +146,7 @@ final class FakeShop {
     final FakeStores stores = new FakeStores();
     final FakeDirectPayments directPayments = new FakeDirectPayments(this);
     final FakeReleases releases = new FakeReleases(this);
+    final FakeOffers offers = new FakeOffers(this);
     final FakeAllocations allocations = new FakeAllocations();
     final FakeDeliveries deliveries = new FakeDeliveries(this);
     final FakeAnnouncements announcements = new FakeAnnouncements();
@@ -427,6 +428,7 @@ final class FakeShop {
                 .DELETE("/api/products/{id}/restock-subscription", this::unsubscribe)
                 .add(allocations.routes())
                 .add(announcements.routes())
+                .add(offers.routes())
                 .add(releases.routes())
                 .add(directPayments.routes())
                 .add(stores.routes())

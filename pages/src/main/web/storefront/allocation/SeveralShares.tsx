@@ -1,0 +1,123 @@
+import { useId } from "preact/hooks";
+import { messages } from "../../messages";
+import { offerTexts, releaseTexts } from "../../messages/later";
+import type { OwnAllocation } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { dayAndTime } from "../../common/format";
+import { unitsLeft, sharesOf } from "../../common/sales";
+import { useChoice } from "../offer/choice";
+import { ChoiceBar, OfferedWines } from "../offer/OfferedWines";
+import { useWines } from "../offer/useWines";
+import { Wishes } from "../offer/Wishes";
+import { useShare } from "./useShare";
+
+const text = releaseTexts.allocation;
+
+type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
+
+/**
+ * The card of an allocation of several wines. A brief card leads to the page of the allocations,
+ * because the wines would fill the screen of another page.
+ */
+export function SeveralShares({ isBrief, ...props }: Props & { isBrief?: boolean }) {
+  const { name, message, status } = props.allocation;
+  const id = useId();
+  const unpaid = new Set(
+    sharesOf(props.allocation)
+      .flatMap((it) => it.orders)
+      .filter((it) => !it.paid)
+      .map((it) => it.orderId),
+  );
+  return (
+    <section class="allocation offer" aria-labelledby={id}>
+      <header>
+        <h2 id={id}>{headline(props.allocation)}</h2>
+        <p class="soft">{name}</p>
+      </header>
+      {status === "OPEN" && message && <p style={{ whiteSpace: "pre-line" }}>{message}</p>}
+      {[...unpaid].map((orderId) => (
+        <p key={orderId}>
+          {offerTexts.unpaid} <a href={`/orders/${orderId}`}>{text.pay}</a>
+        </p>
+      ))}
+      {isBrief ? (
+        <div class="row">
+          <a class="button primary" href="/allocations">
+            {offerTexts.showWines}
+          </a>
+        </div>
+      ) : (
+        <Shares key={takenOf(props.allocation)} {...props} isPaid={unpaid.size === 0} />
+      )}
+    </section>
+  );
+}
+
+const takenOf = (allocation: OwnAllocation) =>
+  sharesOf(allocation).reduce((sum, it) => sum + it.taken, 0);
+
+function headline(allocation: OwnAllocation) {
+  const until = dayAndTime(allocation.endsAt);
+  const count = sharesOf(allocation).filter((it) => unitsLeft(it) > 0).length;
+  if (allocation.calledOff) return text.calledOff;
+  if (allocation.status !== "OPEN") return text.ended({ at: until });
+  if (count > 0) return offerTexts.yours({ count, until });
+  return takenOf(allocation) > 0 ? offerTexts.taken : text.canWish({ until });
+}
+
+function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
+  const { eventId, minimumBottles } = allocation;
+  const loaded = useWines(sharesOf(allocation));
+  const items = (loaded.data ?? []).map((it) => ({ ...it, limit: unitsLeft(it) }));
+  const taken = takenOf(allocation);
+  // After an order, the choice starts again with all that is left.
+  const everything = Object.fromEntries(items.map((it) => [it.productId, it.limit]));
+  const choice = useChoice(`${eventId}:${taken}`, items, minimumBottles, everything);
+  const { take, decline, isBusy, problem } = useShare(eventId, reload);
+  if (loaded.problem) return <Failure of={loaded.problem} />;
+  if (!loaded.data) return <progress aria-label={allocation.name} />;
+  const canTake = isPaid && items.some((it) => it.limit > 0);
+  const hasDeclined = items.every((it) => it.declined || it.limit === 0);
+
+  return (
+    <>
+      {canTake && (
+        <p class="soft" role="status">
+          {hasDeclined ? text.declined : text.noHurry}
+        </p>
+      )}
+      <OfferedWines items={items} choice={canTake ? choice : undefined}>
+        {({ wine, orders, status, wished, granted }) => (
+          <>
+            {orders.map(({ orderId, quantity, paid }) => (
+              <p key={orderId}>
+                {text.order({ count: quantity, isPaid: paid, pack: wine.packSize })}{" "}
+                <a href={`/orders/${orderId}`}>{messages.queue.showOrder}</a>
+              </p>
+            ))}
+            {status === "GRANTING" && wished > granted && <p>{text.wishPending}</p>}
+          </>
+        )}
+      </OfferedWines>
+      {canTake && (
+        <ChoiceBar
+          choice={choice}
+          label={offerTexts.order}
+          isBlocked={isBusy || choice.bottles === 0 || choice.lacking > 0}
+          problem={problem}
+          onClick={() => take(choice.items)}
+        />
+      )}
+      {canTake && !hasDeclined && taken === 0 && (
+        <div class="row">
+          <button class="button" type="button" aria-disabled={isBusy} onClick={decline}>
+            {text.decline}
+          </button>
+        </div>
+      )}
+      {allocation.status === "OPEN" && (
+        <Wishes event={eventId} items={items} detail={text.wishOrder({ pack: 1 })} />
+      )}
+    </>
+  );
+}

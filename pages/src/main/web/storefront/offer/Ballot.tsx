@@ -1,0 +1,117 @@
+import { useEffect, useState } from "preact/hooks";
+import { messages } from "../../messages";
+import { ballotTexts as text, offerTexts, releaseTexts } from "../../messages/later";
+import type { BallotView, Entry } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { useSecondsLeft } from "../../common/Countdown";
+import { Failure } from "../../common/Failure";
+import { ordinal } from "../../common/format";
+import { useChanges } from "../../common/live";
+import { logInFirst } from "../../common/member";
+import { freshKey, repeatWhileAway } from "../../common/postOnce";
+import { call, isLoggedIn } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { LeaveQueue } from "../LeaveQueue";
+import { BallotProof } from "../release/BallotProof";
+import { LotReceipt } from "../release/InLottery";
+import { BallotRules } from "./BallotRules";
+import { BallotStatus } from "./BallotStatus";
+import { quantitiesOf, useChoice } from "./choice";
+import { ChoiceBar, IfFewer, OfferedWines } from "./OfferedWines";
+import type { OfferItem, OfferProps } from "./OfferProps";
+
+/** A ballot from its announcement to the payment, with the customer's entry. */
+export function Ballot({ event, ballot, items, RemindMe }: OfferProps & { ballot: BallotView }) {
+  const { id } = event;
+  const ownPath = apiPath("/api/events/{id}/entries/me", { id });
+  // The entry is always requested, because the customer may have made it on another device.
+  const own = useLoaded(isLoggedIn() ? ownPath : undefined);
+  const entry = own.data;
+  useEffect(() => void own.reload(), [ballot.stage]);
+  useChanges((change) => {
+    const isNews = change ? change.id !== entry?.orderId : entry?.outcome === "WAITING";
+    if (entry && isNews) void own.reload();
+  });
+  const choice = useChoice(id, items, event.minimumBottles);
+  const [isChanging, setChanging] = useState(false);
+  const { isBusy, problem, run } = useAction();
+  const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
+  if (isLoggedIn() && !entry && !own.problem) return <progress aria-label={event.name} />;
+
+  const takesEntries = ballot.stage === "ENTERING" && hasTime && event.status !== "CLOSED";
+  const isChoosing = takesEntries && (!entry || isChanging);
+  const enter = async () => {
+    // An entry replaces the earlier one, so each click has a key of its own.
+    const headers = { "Idempotency-Key": freshKey() };
+    const body = { items: choice.items, acceptsFewer: choice.acceptsFewer };
+    await repeatWhileAway(() =>
+      call("POST", apiPath("/api/events/{id}/entries", { id }), { body, headers }),
+    );
+    await own.reload();
+    setChanging(false);
+    scrollTo(0, 0);
+  };
+  const toggleChange = () => {
+    choice.change({ quantities: quantitiesOf(entry?.items), acceptsFewer: !!entry?.acceptsFewer });
+    setChanging(!isChanging);
+  };
+
+  return (
+    <>
+      {own.problem?.status !== 404 && <Failure of={own.problem} />}
+      {entry?.excluded && <p class="notice warning">{text.excluded}</p>}
+      <BallotStatus event={event} ballot={ballot} entry={entry} RemindMe={RemindMe}>
+        <button class="button" type="button" onClick={toggleChange}>
+          {isChanging ? text.stay : text.change}
+        </button>
+        <LeaveQueue place={ownPath} reload={own.reload} text={text} />
+      </BallotStatus>
+      <OfferedWines items={items} choice={isChoosing ? choice : undefined}>
+        {(item) => <Lot item={item} entry={entry} />}
+      </OfferedWines>
+      {isChoosing && (
+        <>
+          {items.some((it) => it.limit > 1) && <IfFewer choice={choice} words={text.ifFewer} />}
+          <ChoiceBar
+            choice={choice}
+            label={!isLoggedIn() ? messages.layout.signIn : entry ? text.save : text.enter}
+            isBlocked={isBusy || (isLoggedIn() && choice.bottles === 0)}
+            problem={
+              problem?.code === "EVENT_CLOSED" ? { ...problem, code: "ENTRIES_CLOSED" } : problem
+            }
+            onClick={() => (isLoggedIn() ? void run(enter) : logInFirst())}
+          />
+        </>
+      )}
+      {entry && <LotReceipt event={id} />}
+      {ballot.listHash && <BallotProof release={event} />}
+      <BallotRules event={event} ballot={ballot} />
+    </>
+  );
+}
+
+/** What the customer has asked for of one wine and, after the draw, their place and their win. */
+function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
+  const units = (count: number) => ({ units: messages.units({ count, pack: item.wine.packSize }) });
+  const { quantity, place, won, orderId } =
+    entry?.items?.find((it) => it.productId === item.productId) ?? {};
+  return (
+    <>
+      <p class="soft">{offerTexts.inAll(units(item.quantity))}</p>
+      {!!quantity && (
+        <p>
+          <strong>{releaseTexts.lot.asked(units(quantity))}</strong>
+        </p>
+      )}
+      {place && (
+        <p class="row">
+          <span class={`badge ${won ? "success" : "ended"}`}>
+            {text.place({ place: ordinal(place) })} · {won ? text.won(units(won)) : text.notWon}
+          </span>
+          {orderId && <a href={`/orders/${orderId}`}>{releaseTexts.wish.order}</a>}
+        </p>
+      )}
+    </>
+  );
+}

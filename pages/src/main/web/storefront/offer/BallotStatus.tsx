@@ -1,0 +1,88 @@
+import type { ComponentChildren } from "preact";
+import { messages } from "../../messages";
+import { ballotTexts as text } from "../../messages/later";
+import type { BallotView, Entry } from "../../common/api";
+import { Countdown, useSecondsLeft } from "../../common/Countdown";
+import { dayAndTime } from "../../common/format";
+import { isLoggedIn } from "../../common/session";
+import { bottlesOf, hasEnded } from "../order/facts";
+import { OrderStatus } from "../order/OrderStatus";
+import { UnderWay } from "../order/UnderWay";
+import { useOrder, useTimeline } from "../order/useOrder";
+import { CalledOff } from "../release/parts";
+import { StatusPanel } from "../StatusPanel";
+import type { OfferProps } from "./OfferProps";
+
+type Props = Pick<OfferProps, "event" | "RemindMe"> & {
+  ballot: BallotView;
+  entry: Entry | undefined;
+  /** The buttons that change an entry, which are shown while that is possible. */
+  children: ComponentChildren;
+};
+
+/** The stage of a ballot, and what it means for this customer. */
+export function BallotStatus({ event, ballot, entry, RemindMe, children }: Props) {
+  const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
+  const stage = ballot.stage === "ENTERING" && !hasTime ? "REVIEW" : ballot.stage;
+  const isIn = !!entry && !entry.excluded;
+  const until = dayAndTime(ballot.entriesUntil);
+  if (event.calledOff) return <CalledOff words={event.calledOff} />;
+  if (entry?.outcome === "ADMITTED") return <Won key={entry.orderId} orderId={entry.orderId} />;
+  if (event.status === "CLOSED" && stage !== "DRAWN")
+    return <StatusPanel title={text.undrawn} settled />;
+  switch (stage) {
+    case "PLANNED":
+      return (
+        <StatusPanel title={text.opens({ at: dayAndTime(event.startsAt) })}>
+          <Until time={event.startsAt} />
+          <p>{text.noHurry}</p>
+          <div class="row">
+            <RemindMe event={event} wine={undefined} />
+          </div>
+        </StatusPanel>
+      );
+    case "ENTERING":
+      return (
+        <StatusPanel title={isIn ? text.entered : text.isOpen({ until })}>
+          <Until time={ballot.entriesUntil} />
+          <p>{isIn ? `${text.canChange({ until })} ${text.mailed}` : text.noHurry}</p>
+          {entry && <div class="row">{children}</div>}
+        </StatusPanel>
+      );
+    case "REVIEW":
+    case "LISTED":
+      return (
+        <StatusPanel title={text.drawOn({ at: dayAndTime(ballot.drawAt) })}>
+          <Until time={ballot.drawAt} />
+          <p>
+            {stage === "REVIEW" ? text.review : text.listed} {isIn && text.mailed}
+          </p>
+        </StatusPanel>
+      );
+    case "AWAITING_BEACON":
+      return <UnderWay {...text.awaitingBeacon} />;
+    case "DRAWING":
+      return <UnderWay {...text.drawing} />;
+    case "DRAWN":
+      // The entry is still the one from before the draw, so the customer may have won.
+      if (isIn && entry.outcome === "IN_LOTTERY") return <UnderWay {...text.drawing} />;
+      return (
+        <StatusPanel title={isIn ? text.lost : text.drawn} settled>
+          {isIn && event.status !== "CLOSED" && (
+            <p>{text.mayFollow({ until: dayAndTime(event.endsAt) })}</p>
+          )}
+          {!isLoggedIn() && <a href={`/login?then=/events/${event.id}`}>{text.signIn}</a>}
+        </StatusPanel>
+      );
+  }
+}
+
+const Until = ({ time }: { time: string }) => <Countdown seconds={useSecondsLeft(time)} />;
+
+function Won({ orderId }: { orderId: string }) {
+  const { data: order, reload } = useOrder(orderId, false);
+  const entries = useTimeline(order && hasEnded(order) ? order : undefined);
+  if (!order) return <UnderWay {...messages.status.deciding} />;
+  const title = text.winner({ count: bottlesOf(order) });
+  return <OrderStatus order={order} entries={entries} reload={reload} title={title} />;
+}

@@ -1,0 +1,14 @@
+import type { ComponentType } from "preact";
+import type { SaleEvent, Wine } from "../../common/api";
+import type { Item } from "../../common/sales";
+import type { Offered } from "./choice";
+
+export type OfferItem = Omit<Item, "price"> & Offered;
+
+export type OfferProps = {
+  event: SaleEvent;
+  items: OfferItem[];
+  reload: () => Promise<void>;
+  /** The button that asks for a reminder. It is passed in, because it loads the later code. */
+  RemindMe: ComponentType<{ event: SaleEvent; wine: Wine | undefined }>;
+};

@@ -1,0 +1,134 @@
+import { messages } from "../../messages";
+import { offerTexts as text, releaseTexts } from "../../messages/later";
+import type { Entry, Order, SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { ordinal } from "../../common/format";
+import { titleOf } from "../../common/wineTexts";
+import { LeaveQueue } from "../LeaveQueue";
+import { bottlesOf, hasEnded, isUnpaid } from "../order/facts";
+import { OrderStatus } from "../order/OrderStatus";
+import { UnderWay } from "../order/UnderWay";
+import { useOrder, useTimeline } from "../order/useOrder";
+import { PlaceReceipt } from "../release/parts";
+import { StatusPanel } from "../StatusPanel";
+import { type Quantities, quantitiesOf } from "./choice";
+import { OfferedWines } from "./OfferedWines";
+import type { OfferItem } from "./OfferProps";
+import { Wishes } from "./Wishes";
+
+type Props = {
+  event: SaleEvent;
+  items: OfferItem[];
+  entry: Entry;
+  asked: Quantities;
+  reload: () => Promise<unknown>;
+  chooseAgain: (paid: Quantities) => void;
+};
+
+/** The order of a click. What the customer did not get is named above the button that pays. */
+export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
+  const { event, items, entry, asked } = props;
+  const { data: order, reload } = useOrder(entry.orderId, true);
+  const entries = useTimeline(order && hasEnded(order) ? order : undefined);
+  if (!order) return <UnderWay {...messages.status.deciding} />;
+  const got = unitsHeld(entry, order);
+  const short = items
+    .map((it) => ({
+      wine: titleOf(it.wine),
+      got: got[it.productId] ?? 0,
+      asked: Math.min(asked[it.productId] ?? 0, it.limit || Infinity),
+    }))
+    .filter((it) => it.got < it.asked);
+  return (
+    <>
+      {isUnpaid(order) && short.length > 0 && (
+        <div class="notice warning" role="alert">
+          <div>
+            <strong>{text.notAll}</strong>
+            {short.map((it) => (
+              <p>{text.short(it)}</p>
+            ))}
+          </div>
+        </div>
+      )}
+      <OrderStatus
+        order={order}
+        entries={entries}
+        reload={reload}
+        title={messages.release.admitted({ place: entry.number, count: bottlesOf(order), pack: 1 })}
+      />
+      <Places {...props} got={got} canEnter={!isUnpaid(order)} />
+      <Wishes event={event.id} items={items} />
+      <PlaceReceipt receipt={entry.receipt} />
+    </>
+  );
+}
+
+/** The units of an entry's orders. Its newest order may have shrunk or ended since the click. */
+const unitsHeld = ({ items = [] }: Entry, order: Order) =>
+  quantitiesOf([
+    ...items.filter((it) => it.orderId && it.orderId !== order.id),
+    ...(hasEnded(order) ? [] : order.lines),
+  ]);
+
+/** The status of a customer who got no bottle, and waits for at least one wine. */
+export const InQueues = (props: Props) => (
+  <>
+    <StatusPanel title={messages.queue.title}>
+      <p>{messages.release.inLineDetail}</p>
+    </StatusPanel>
+    <Places {...props} got={{}} canEnter />
+  </>
+);
+
+/** Says for each wine how much of it the customer has, and where they stand in its queue. */
+function Places({
+  event,
+  items,
+  entry,
+  got,
+  canEnter,
+  reload,
+  chooseAgain,
+}: Props & { got: Quantities; canEnter: boolean }) {
+  const isOpen = event.status !== "CLOSED";
+  return (
+    <>
+      <OfferedWines items={items}>
+        {({ productId, wine }) => {
+          const { position, orderId = entry.orderId } =
+            entry.items?.find((it) => it.productId === productId) ?? {};
+          const count = got[productId];
+          return (
+            <>
+              {!!count && (
+                <p class="row">
+                  <span class="badge success">
+                    {text.got({ units: messages.units({ count, pack: wine.packSize }) })}
+                  </span>
+                  <a href={`/orders/${orderId}`}>{releaseTexts.wish.order}</a>
+                </p>
+              )}
+              {position && isOpen && (
+                <div class="row">
+                  <span class="badge">{text.position({ place: ordinal(position) })}</span>
+                  <LeaveQueue
+                    place={apiPath("/api/events/{id}/entries/me", { id: event.id, productId })}
+                    reload={reload}
+                  />
+                </div>
+              )}
+            </>
+          );
+        }}
+      </OfferedWines>
+      {isOpen && canEnter && (
+        <div class="row">
+          <button class="button" type="button" onClick={() => chooseAgain(got)}>
+            {text.chooseAgain}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

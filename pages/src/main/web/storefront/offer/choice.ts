@@ -1,0 +1,63 @@
+import type { Wine } from "../../common/api";
+import { useRemembered } from "../useRemembered";
+
+/** One wine of a release, an allocation or a ballot, as it is offered to this customer. */
+export type Offered = {
+  wine: Wine;
+  price: number;
+  /** The most units that the customer can choose. */
+  limit: number;
+  /** The units that are left, if they can run out. A customer may choose more, and queue. */
+  left?: number;
+  calledOff?: string;
+};
+
+/** Units by product id. */
+export type Quantities = Record<string, number>;
+
+export const quantitiesOf = (lines: { productId: string; quantity: number }[] = []): Quantities =>
+  Object.fromEntries(lines.map((it) => [it.productId, it.quantity]));
+
+/** The sums of a choice, in which each quantity is cut to its wine's limit. */
+export function choiceOf(offered: Offered[], quantities: Quantities, minimumBottles = 0) {
+  const quantityOf = ({ wine, limit }: Offered) => Math.min(quantities[wine.id] ?? 0, limit);
+  const sum = (of: (it: Offered) => number) => offered.reduce((all, it) => all + of(it), 0);
+  const obtainable = (unitsOf: (it: Offered) => number) =>
+    sum((it) => Math.min(unitsOf(it), it.left ?? Infinity) * it.wine.packSize);
+  // The minimum yields to what the customer can still get.
+  const minimum = Math.min(
+    minimumBottles,
+    obtainable((it) => it.limit),
+  );
+  return {
+    quantityOf,
+    items: offered
+      .map((it) => ({ productId: it.wine.id, quantity: quantityOf(it) }))
+      .filter((it) => it.quantity > 0),
+    bottles: sum((it) => quantityOf(it) * it.wine.packSize),
+    total: sum((it) => quantityOf(it) * it.price),
+    minimum,
+    /** The bottles that the choice lacks to reach the minimum. */
+    lacking: Math.max(0, minimum - obtainable(quantityOf)),
+  };
+}
+
+export type Choice = ReturnType<typeof useChoice>;
+
+/** What the customer has chosen from an offer. The browser remembers it under `key`. */
+export function useChoice(
+  key: string,
+  offered: Offered[],
+  minimumBottles: number | undefined,
+  preset: Quantities = {},
+) {
+  const [chosen, remember] = useRemembered(`chosen:${key}`, {
+    quantities: {} as Quantities,
+    acceptsFewer: true,
+  });
+  return {
+    ...chosen,
+    ...choiceOf(offered, { ...preset, ...chosen.quantities }, minimumBottles),
+    change: (next: Partial<typeof chosen>) => remember({ ...chosen, ...next }),
+  };
+}

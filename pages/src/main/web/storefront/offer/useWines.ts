@@ -1,0 +1,58 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Wine } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { preloaded } from "../../common/preloaded";
+import { get, Refused } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import type { Loaded } from "../../common/useLoaded";
+
+const UNTIL_RETRY = 5000;
+
+const pathOf = (id: string) => apiPath("/api/products/{id}", { id });
+
+/**
+ * Adds its wine to each item of an offer. A wine is requested once, and only if the HTML document
+ * did not bring it. An item whose wine is not in the catalogue is left out.
+ */
+export function useWines<Item extends { productId: string }>(
+  items: Item[],
+): Loaded<(Item & { wine: Wine })[]> {
+  const [wines, setWines] = useState<Record<string, Wine | null | undefined>>(() =>
+    Object.fromEntries(items.map(({ productId: id }) => [id, preloaded<Wine>(pathOf(id))])),
+  );
+  const { problem, run } = useAction();
+  const missing = items.map((it) => it.productId).filter((id) => wines[id] === undefined);
+  const isFinal = problem?.status === 401 || problem?.status === 403;
+  const reload = () =>
+    run(async () => {
+      const found = await Promise.all(missing.map(async (id) => [id, await find(id)] as const));
+      setWines((known) => ({ ...known, ...Object.fromEntries(found) }));
+    });
+
+  useEffect(() => {
+    if (missing.length === 0 || isFinal) return;
+    void reload();
+    const timer = setInterval(reload, UNTIL_RETRY * (1 + Math.random()));
+    return () => clearInterval(timer);
+  }, [missing.join(), isFinal]);
+
+  const data = items.flatMap((item) => {
+    const wine = wines[item.productId];
+    return wine ? { ...item, wine } : [];
+  });
+  return {
+    data: missing.length === 0 ? data : undefined,
+    problem: isFinal ? problem : undefined,
+    isAway: !!problem && !isFinal,
+    reload,
+  };
+}
+
+async function find(id: string) {
+  try {
+    return await get(pathOf(id));
+  } catch (error) {
+    if (error instanceof Refused && error.problem.status === 404) return null;
+    throw error;
+  }
+}

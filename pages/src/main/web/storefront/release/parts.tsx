@@ -1,0 +1,84 @@
+/** What the pages of a release of one wine and of several wines share. */
+
+import { messages } from "../../messages";
+import type { SaleEvent } from "../../common/api";
+import { duration, time } from "../../common/format";
+import { announcedHash, lotterySeconds } from "../../common/lottery";
+import { member } from "../../common/member";
+import { isLoggedIn } from "../../common/session";
+import { shop } from "../../common/shop";
+import { StatusPanel } from "../StatusPanel";
+
+const text = messages.release;
+
+export const CalledOff = ({ words }: { words: string }) => (
+  <StatusPanel title={text.calledOff} settled>
+    <p class="notice">{words}</p>
+    <p>
+      {text.calledOffDetail} <a href="/orders">{text.yourOrders}</a>
+    </p>
+  </StatusPanel>
+);
+
+/** What the customer has to do before the opening. */
+export function Checklist({ event }: { event: SaleEvent }) {
+  const isMember = isLoggedIn();
+  const isUnconfirmed = member.use()?.emailConfirmed === false;
+  return (
+    <ul class="checklist">
+      <li class={isMember ? "done" : ""}>
+        {isMember ? (
+          text.signedIn
+        ) : (
+          <a href={`/login?then=/events/${event.id}`}>{text.signInNow}</a>
+        )}
+      </li>
+      {isUnconfirmed && (
+        <li>
+          <a href="/account">{text.confirmNow}</a>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+export function LotteryRules({ event }: { event: SaleEvent }) {
+  const start = time(event.startsAt);
+  const lottery = lotterySeconds(event);
+  const hash = announcedHash(event);
+  return (
+    <>
+      {" "}
+      <p class="soft">
+        {lottery > 1
+          ? text.lottery.before({ window: duration(lottery) })
+          : text.leaveOpen({ at: start })}
+      </p>
+      {hash && (
+        <details>
+          <summary>{text.lottery.fair}</summary>
+          <p>{text.lottery.hash}</p>
+          <p class="hash">
+            <code>{hash}</code>
+          </p>
+        </details>
+      )}
+    </>
+  );
+}
+
+/** The number of bottles that may become available again. */
+export const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
+  unpaid === undefined ? null : <p>{text.unpaid({ count: unpaid, pack: 1 })}</p>;
+
+export const PlaceReceipt = ({ receipt }: { receipt: string }) => (
+  <p class="soft">
+    <a
+      href={`data:application/jose,${encodeURIComponent(receipt)}`}
+      download={`${shop.shopName}-receipt.txt`}
+    >
+      {text.saveReceipt}
+    </a>{" "}
+    {text.receiptDetail}
+  </p>
+);
