@@ -4301,6 +4301,14 @@ components:
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
+        - name: item
+          payload:
+            commandId: release
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 2
+                itemId: "01950000-0000-7000-8000-0000000000e2"
     ReturnStock:
       name: ReturnStock
       description: "The order was cancelled after its payment: take its units back. Also valid if `CommitStock` has not arrived."
@@ -4392,6 +4400,10 @@ components:
           quantity:
             type: integer
             format: int32
+          offerId:
+            allOf:
+              - $ref: "#/components/schemas/SaleId"
+            description: the offer that the sale is an item of; absent if that is `saleId`
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4400,6 +4412,14 @@ components:
             format: uuid
             description: The saleId.
       examples:
+        - name: item
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/earmark/1"
+            saleId: "01950000-0000-7000-8000-0000000000e2"
+            version: 1
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            quantity: 500
+            offerId: "0199a0b0-0000-7000-8000-000000000005"
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/earmark/1"
@@ -4439,6 +4459,10 @@ components:
             type: integer
             format: int64
             description: of one unit in minor units; the list price if absent
+          offerId:
+            allOf:
+              - $ref: "#/components/schemas/SaleId"
+            description: the offer that the sale is an item of; absent if that is `saleId`
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4447,6 +4471,14 @@ components:
             format: uuid
             description: The saleId.
       examples:
+        - name: item
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            saleId: "01950000-0000-7000-8000-0000000000e2"
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            quantity: 500
+            price: 390000
+            offerId: "0199a0b0-0000-7000-8000-000000000005"
         - name: full
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
@@ -6613,6 +6645,10 @@ components:
           type: integer
           format: int64
           description: "agreed with the customer, in minor units; absent for the list price"
+        itemId:
+          allOf:
+            - $ref: "#/components/schemas/SaleId"
+          description: the item of an offer from whose allotment it draws; absent for the order's `saleId`
       description: A quantity of one wine.
     Parcel:
       type: object

@@ -9954,6 +9954,9 @@ components:
           - INELIGIBLE
           - EVENT_NOT_OPEN
           - EVENT_CLOSED
+          - LOT_ENTERED
+          - LOT_WITHDRAWN
+          - LOT_EXCLUDED
       required:
       - at
       - result
@@ -14672,6 +14675,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/LineView"
+        minimumBottles:
+          type: integer
+          format: int32
         packedAt:
           type: string
           format: date-time

@@ -1081,7 +1081,7 @@ export interface components {
             at: string;
             lastSoldAt?: string;
             position?: number;
-            result: "WAITING" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "EVENT_NOT_OPEN" | "EVENT_CLOSED";
+            result: "WAITING" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "EVENT_NOT_OPEN" | "EVENT_CLOSED" | "LOT_ENTERED" | "LOT_WITHDRAWN" | "LOT_EXCLUDED";
         };
         AuditView: {
             database: components["schemas"]["Side"];
@@ -2421,6 +2421,7 @@ export interface components {
             id: string;
             keptForBox?: number;
             lines: components["schemas"]["LineView"][];
+            minimumBottles?: number;
             packedAt?: string;
             paymentDueAt?: string;
             pickup?: components["schemas"]["PickupView"];

@@ -425,6 +425,12 @@ create table stock_earmark (
 
 create index stock_earmark_product on stock_earmark (product_id);
 
+-- The items of offers of several wines, except for the first, which has the id of its offer.
+create table offer_item (
+    sale_id  uuid primary key,
+    offer_id uuid not null
+);
+
 -- Module till
 
 create index product_by_sku on product (ltrim(lower(sku), '0'));

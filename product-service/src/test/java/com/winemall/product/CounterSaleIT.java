@@ -35,6 +35,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.beans.factory.annotation.Autowired;
+import com.winemall.product.stock.ReceiveStockHandler;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @ServiceTest
@@ -43,6 +46,7 @@ class CounterSaleIT {
 
     private final SellAtCounterHandler counter;
     private final StockCommandHandler commands;
+    private final ReceiveStockHandler receiving;
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private final Wines wines;
@@ -57,9 +61,11 @@ class CounterSaleIT {
             SellAtCounterHandler counter,
             StockCommandHandler commands,
             JdbcClient jdbc,
+            @Autowired ReceiveStockHandler receiving,
             @LocalServerPort int port) {
         this.counter = counter;
         this.commands = commands;
+        this.receiving = receiving;
         this.jdbc = jdbc;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.wines = new Wines(http, admin);
@@ -68,6 +74,33 @@ class CounterSaleIT {
     @AfterEach
     void all_invariants_hold() {
         get("/audit/checks").jsonPath("$[?(@.holds == false)]").isEmpty();
+    }
+
+    @Test
+    void each_wine_of_an_offer_has_its_own_allotment_and_clients_see_only_the_offer() {
+        var first = wines.add(2);
+        var second = wines.add(2);
+        var offer = new SaleId(UUID.randomUUID());
+        var item = new SaleId(UUID.randomUUID());
+        var order = new OrderId(UUID.randomUUID());
+        var lines = new OrderLine[] {new OrderLine(first, 2), new OrderLine(second, 1, null, item)};
+        commands.handle(
+                List.of(
+                        Asked.allot(offer, first, 2, null, 1),
+                        new AllotStock(new CommandId("allot"), item, second, 2, null, offer)));
+        commands.handle(List.of(Asked.reserve(order, offer, lines)));
+
+        var taking = counter.handle(second, 2, "receipt 1").orElseThrow();
+        commands.handle(List.of(Asked.release(order, lines)));
+
+        assertThat(taking.sales()).containsExactly(new FromSale(offer, 1, false));
+        assertThat(taking.unpaidOrders()).containsExactly(new FromOrder(order, 1));
+        assertThat(counter.preview(first, 2).orElseThrow().sales())
+                .containsExactly(new FromSale(offer, 2, false));
+        assertThat(receiving.handleFor(offer, second, 3, "more"))
+                .contains(ReceiveStockHandler.Outcome.COUNTED);
+        assertThat(counter.preview(second, 3).orElseThrow().sales())
+                .containsExactly(new FromSale(offer, 3, false));
     }
 
     @Test

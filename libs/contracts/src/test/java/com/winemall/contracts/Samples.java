@@ -615,9 +615,13 @@ add(Topics.ORDER_QUEUES, "titled", new BallotLost(EVENT, CUSTOMER, 0, "12월 배
         add(Topics.PRODUCT_COMMANDS, new ReduceStock(REDUCE_STOCK, ORDER, 6, LEFT));
         add(Topics.PRODUCT_COMMANDS, new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, WRITTEN_OFF));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES));
-        add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, EVENT, 1, MARGAUX, 500));
-        add(Topics.PRODUCT_COMMANDS, new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, 390_000L));
-        add(Topics.PRODUCT_COMMANDS, "bare", new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, null));
+        var item = new SaleId(UUID.fromString("01950000-0000-7000-8000-0000000000e2"));
+        add(Topics.PRODUCT_COMMANDS, "item", new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, EVENT));
+        add(Topics.PRODUCT_COMMANDS, "item", new AllotStock(ALLOTMENT, item, MARGAUX, 500, 390_000L, EVENT));
+        add(Topics.PRODUCT_COMMANDS, "item", new ReleaseStock(new CommandId("release"), ORDER, List.of(new OrderLine(MARGAUX, 2, null, item))));
+        add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, EVENT, 1, MARGAUX, 500, null));
+        add(Topics.PRODUCT_COMMANDS, new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, 390_000L, null));
+        add(Topics.PRODUCT_COMMANDS, "bare", new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, null, null));
         add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, EVENT));
         add(
                 Topics.PRODUCT_COMMANDS,

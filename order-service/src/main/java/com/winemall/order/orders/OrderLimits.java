@@ -30,12 +30,15 @@ import org.springframework.stereotype.Component;
 /// one product.
 ///
 /// The limit of unpaid bottles protects the stock from strangers, so it does not apply to what
-/// staff order or grant, and the merchant can raise it for a customer.
+/// staff order or grant, or to what a ballot awards. The merchant can raise it for a customer.
 @Component
 public class OrderLimits {
 
     /// Direct payments lapse days apart, so the merchant's pause alone would never see two of them.
     private static final Duration DIRECT_LAPSES_COUNT_FOR = Duration.ofDays(30);
+
+    private static final Set<OrderOrigin> GRANTED =
+            Set.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT);
 
     private final UnpaidOrders unpaidOrders;
     private final RaisedLimits raised;
@@ -133,7 +136,7 @@ public class OrderLimits {
         if (before.lapsedAt() != null) {
             return Optional.of(new Outcome.Paused(before.lapsedAt().plus(DIRECT_LAPSES_COUNT_FOR)));
         }
-        if (order.origin() == OrderOrigin.STAFF || order.origin() == OrderOrigin.WISH) {
+        if (GRANTED.contains(order.origin())) {
             return Optional.empty();
         }
         return limitExceededBy(before.bottles().plus(order.bottles()), customer)

@@ -18,10 +18,12 @@ public class ReceiveStockHandler {
 
     private final Stocks stocks;
     private final StockChanges changes;
+    private final OfferItems items;
 
-    ReceiveStockHandler(Stocks stocks, StockChanges changes) {
+    ReceiveStockHandler(Stocks stocks, StockChanges changes, OfferItems items) {
         this.stocks = stocks;
         this.changes = changes;
+        this.items = items;
     }
 
     public Outcome handle(ProductId productId, int quantity, String reference) {
@@ -29,11 +31,12 @@ public class ReceiveStockHandler {
                 .orElse(Outcome.UNKNOWN_PRODUCT);
     }
 
-    /// Gives the received units to a sale, ahead of the queue.
+    /// Gives the received units to an offer, ahead of the queue.
     ///
-    /// @return empty if the sale is not planned or open with this product
+    /// @return empty if the offer is not planned or open with this product
     public Optional<Outcome> handleFor(
-            SaleId saleId, ProductId productId, int quantity, String reference) {
+            SaleId offer, ProductId productId, int quantity, String reference) {
+        var saleId = items.itemOf(offer, productId);
         return changes.change(
                         productId,
                         Set.of(saleId),

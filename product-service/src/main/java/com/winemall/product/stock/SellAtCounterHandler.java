@@ -19,11 +19,13 @@ public class SellAtCounterHandler {
 
     private final Stocks stocks;
     private final StockChanges changes;
+    private final OfferItems items;
     private final Clock clock;
 
-    SellAtCounterHandler(Stocks stocks, StockChanges changes, Clock clock) {
+    SellAtCounterHandler(Stocks stocks, StockChanges changes, OfferItems items, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
+        this.items = items;
         this.clock = clock;
     }
 
@@ -40,7 +42,7 @@ public class SellAtCounterHandler {
 
     /// Returns what a sale would take now.
     public Optional<Taking> preview(ProductId productId, int units) {
-        return lock(productId).map(batch -> batch.sellAtCounter(productId, units, "preview"));
+        return lock(productId).map(batch -> batch.sellAtCounter(productId, units, "preview").withOffers(items));
     }
 
     private Optional<Taking> take(Movement loss) {
@@ -60,7 +62,7 @@ public class SellAtCounterHandler {
                 .addKeyValue("unpaidOrders", taking.unpaidOrders().size())
                 .addKeyValue("paidOrders", taking.paidOrders().size())
                 .log("stock taken");
-        return taking;
+        return taking.withOffers(items);
     }
 
     /// Loading ends expired holds. That is stored first, so the returned batch may be thrown away.

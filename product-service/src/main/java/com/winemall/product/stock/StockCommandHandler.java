@@ -36,11 +36,13 @@ public class StockCommandHandler {
 
     private final Stocks stocks;
     private final StockChanges changes;
+    private final OfferItems items;
     private final Clock clock;
 
-    StockCommandHandler(Stocks stocks, StockChanges changes, Clock clock) {
+    StockCommandHandler(Stocks stocks, StockChanges changes, OfferItems items, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
+        this.items = items;
         this.clock = clock;
     }
 
@@ -67,7 +69,16 @@ public class StockCommandHandler {
             answers.add(answer);
         }
         changes.store(batch);
+        commands.forEach(this::noteOffer);
         return answers;
+    }
+
+    private void noteOffer(ProductCommand command) {
+        if (command instanceof EarmarkStock earmark && earmark.offerId() != null) {
+            items.add(earmark.offerId(), earmark.saleId());
+        } else if (command instanceof AllotStock allot && allot.offerId() != null) {
+            items.add(allot.offerId(), allot.saleId());
+        }
     }
 
     private StockBatch load(List<? extends ProductCommand> commands, Instant now) {

@@ -19,6 +19,15 @@ public record Taking(
 
     public static final Taking NOTHING = new Taking(0, List.of(), List.of(), List.of(), 0);
 
+    /// Names the offers in place of their items.
+    Taking withOffers(OfferItems items) {
+        var offers =
+                sales.stream()
+                        .map(it -> new FromSale(items.offerOf(it.eventId), it.quantity, it.promised))
+                        .toList();
+        return new Taking(free, offers, unpaidOrders, paidOrders, unknown);
+    }
+
     /// @param promised whether the units were in the shares of an allocation's list
     public record FromSale(SaleId eventId, int quantity, boolean promised) {}
 

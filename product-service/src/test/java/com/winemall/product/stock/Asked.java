@@ -37,12 +37,12 @@ public final class Asked {
     public static AllotStock allot(
             SaleId event, ProductId wine, int quantity, @Nullable Long price, int attempt) {
         return new AllotStock(
-                new CommandId(event + "/allot/" + attempt), event, wine, quantity, price);
+                new CommandId(event + "/allot/" + attempt), event, wine, quantity, price, null);
     }
 
     public static EarmarkStock earmark(SaleId event, ProductId wine, int quantity, int version) {
         return new EarmarkStock(
-                new CommandId(event + "/earmark/" + version), event, version, wine, quantity);
+                new CommandId(event + "/earmark/" + version), event, version, wine, quantity, null);
     }
 
     /// The numbers are the totals of the sale.

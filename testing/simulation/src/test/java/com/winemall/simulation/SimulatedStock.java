@@ -65,7 +65,7 @@ final class SimulatedStock implements SimulatedService {
         this(network, skew);
         add(WINE, "Wine", PRICE, 1, units);
         if (allotted > 0) {
-            var allot = new AllotStock(new CommandId("allot"), EVENT, WINE, allotted, null);
+            var allot = new AllotStock(new CommandId("allot"), EVENT, WINE, allotted, null, null);
             transaction((batch, _) -> batch.handle(allot));
         }
     }

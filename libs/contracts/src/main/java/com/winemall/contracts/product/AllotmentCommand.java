@@ -21,9 +21,10 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// they come in. Has no effect once the event has its allotment.
     ///
     /// @param version of the plan; a newer one replaces it, an older one has no effect
+    /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
     @WireName("EarmarkStock")
     record EarmarkStock(
-            CommandId commandId, SaleId saleId, int version, ProductId productId, int quantity)
+            CommandId commandId, SaleId saleId, int version, ProductId productId, int quantity, @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
     /// Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has
@@ -31,13 +32,15 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///
     /// @param quantity includes the units that `ReduceAllotment` has taken out, so it never falls
     /// @param price of one unit in minor units; the list price if absent
+    /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
     @WireName("AllotStock")
     record AllotStock(
             CommandId commandId,
             SaleId saleId,
             ProductId productId,
             int quantity,
-            @Nullable Long price)
+            @Nullable Long price,
+            @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
     /// The open sale event sells fewer units. The numbers are totals, so a repeated or late command

@@ -16,9 +16,10 @@ class OrderAudit {
     AuditChanges changes() {
         return new AuditChanges(
                 """
-                select unnest(array[id, sale_id])
-                from customer_order
-                where updated_at >= :since
+                select id from customer_order where updated_at >= :since
+                union all
+                select id from sale
+                where offer_id in (select sale_id from customer_order where updated_at >= :since)
                 union all
                 select id from customer_order
                 where box_id = any(array(select box_id from customer_order
@@ -26,7 +27,7 @@ class OrderAudit {
                 union all
                 select order_id from payment where updated_at >= :since
                 union all
-                select id from sale where status not in ('KEPT', 'CLOSED')
+                select unnest(array[id, offer_id]) from sale where status not in ('KEPT', 'CLOSED')
                 """);
     }
 

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one customer did in a release or an allocation, and what came of it.
+/// What one customer did in an offer, and what came of it.
 ///
-/// @param quantity the units of the whole sale
+/// @param quantity the units of all wines of the offer
 /// @param calledOff the merchant's message, if the sale was cancelled
 /// @param attempts oldest first; without those that became an order
 /// @param orders oldest first
-/// @param share absent in a release
+/// @param share absent unless it is an allocation
 /// @param wished units beyond the limit or the share
 /// @param granted how many of the wished units were granted; their orders are included in `orders`
 /// @param isOver whether the sale no longer sells or grants units automatically
@@ -47,7 +47,11 @@ record Participation(
         ALREADY_ENTERED,
         INELIGIBLE,
         EVENT_NOT_OPEN,
-        EVENT_CLOSED
+        EVENT_CLOSED,
+        /// The customer has a lot in a ballot. What it has won is among the orders.
+        LOT_ENTERED,
+        LOT_WITHDRAWN,
+        LOT_EXCLUDED
     }
 
     /// @param removed whether staff took the customer off the list

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Gathers what the tables of releases and allocations have about one customer.
+/// Gathers what the tables of sales have about one customer. The wines of an offer are added up.
 @Repository
 class Participations {
 
@@ -55,33 +55,45 @@ class Participations {
         var ordered = orders(customer);
         return jdbc.sql(
                         """
-                        select event.id, name, event.quantity, opens_at, ends_at,
-                               status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
-                               cancellation_message as called_off, null::integer as share, false as declined,
-                               false as removed, coalesce(wish.quantity, 0) as wished,
-                               coalesce(wish.granted, 0) as granted
-                        from sale event
-                        left join wish on wish.sale_id = event.id and customer_id = :customer
-                        where kind = 'RELEASE' and event.id = any(:events::uuid[])
-                           or event.id in (select id from sale
-                                           where kind = 'RELEASE' and opens_at <= :now and price is not null
-                                             and deleted_at is null
-                                             and status not in ('SCHEDULED', 'ALLOTTING')
-                                             and ends_at > :now::timestamptz - interval '30 days'
-                                           order by opens_at desc
-                                           limit 3)
-                        union all
-                        select id, name, allocation.quantity, offered_at, ends_at,
-                               status not in ('OPEN', 'CLOSING', 'SETTLED'), cancellation_message, share.quantity, declined,
-                               removed, wished,
-                               (select coalesce(sum(log.quantity), 0)::integer
-                                from allocation_log log
-                                where log.allocation_id = allocation.id and action = 'GRANTED'
-                                  and log.customer_id = :customer)
-                        from sale as allocation
-                        join allocation_share share on share.allocation_id = allocation.id
-                        where customer_id = :customer and offered_at is not null and deleted_at is null
-                        order by opens_at desc
+                        with item as (
+                            select offer_id, sale.quantity, opens_at, ends_at, cancellation_message,
+                                   status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
+                                   null::integer as share, false as declined, false as removed,
+                                   wish.quantity as wished, wish.granted
+                            from sale
+                            left join wish on wish.sale_id = sale.id and customer_id = :customer
+                            where kind <> 'ALLOCATION' and offer_id = any(:events::uuid[])
+                               or offer_id in (select offer_id from sale
+                                               where kind = 'RELEASE' and opens_at <= :now and price is not null
+                                                 and deleted_at is null
+                                                 and status not in ('SCHEDULED', 'ALLOTTING')
+                                                 and ends_at > :now::timestamptz - interval '30 days'
+                                               group by offer_id
+                                               order by min(opens_at) desc
+                                               limit 3)
+                            union all
+                            select offer_id, sale.quantity, offered_at, ends_at, cancellation_message,
+                                   status not in ('OPEN', 'CLOSING', 'SETTLED'), share.quantity, declined,
+                                   removed, wished,
+                                   (select sum(log.quantity)::integer
+                                    from allocation_log log
+                                    where log.allocation_id = sale.id and action = 'GRANTED'
+                                      and log.customer_id = :customer)
+                            from sale
+                            join allocation_share share on share.allocation_id = sale.id
+                            where customer_id = :customer and offered_at is not null and deleted_at is null)
+                        select offer.id, offer.name, sum(item.quantity) as quantity,
+                               min(item.opens_at) as opens_at, max(item.ends_at) as ends_at,
+                               bool_and(is_over) as is_over,
+                               case when every(item.cancellation_message is not null)
+                                    then min(item.cancellation_message) end as called_off,
+                               coalesce(sum(share) filter (where not removed), sum(share))::integer as share,
+                               bool_or(declined) as declined, bool_and(removed) as removed,
+                               coalesce(sum(wished), 0) as wished, coalesce(sum(granted), 0) as granted
+                        from item
+                        join sale offer on offer.id = item.offer_id
+                        group by offer.id
+                        order by min(item.opens_at) desc
                         limit :max
                         """)
                 .param("customer", customer.value())
@@ -123,7 +135,7 @@ class Participations {
                 row.getInt("granted"));
     }
 
-    /// Reads the customer's places in queues, and the refused entries.
+    /// Reads the customer's places in queues, the refused entries, and the lots in ballots.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(
@@ -155,6 +167,16 @@ class Participations {
                           and customer_id = :customer
                           and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
                                           'EVENT_NOT_OPEN', 'EVENT_CLOSED')
+                        union all
+                        select offer_id, entered_at,
+                               case when withdrawn then 'LOT_WITHDRAWN'
+                                    when excluded_by is not null then 'LOT_EXCLUDED'
+                                    else 'LOT_ENTERED'
+                               end,
+                               null, null
+                        from ballot_entry
+                        where offer_id = any(array(select id from sale where kind = 'BALLOT'))
+                          and customer_id = :customer
                         order by at
                         """)
                 .param("customer", customer.value())
@@ -182,9 +204,10 @@ class Participations {
                         .sql(
                                 """
                                 select customer_order.id,
-                                       coalesce(customer_order.sale_id, wish.sale_id) as sale_id
+                                       coalesce(customer_order.sale_id, sale.offer_id) as sale_id
                                 from customer_order
                                 left join wish on wish.order_id = customer_order.id
+                                left join sale on sale.id = wish.sale_id
                                 where customer_order.customer_id = :customer
                                   and coalesce(customer_order.sale_id, wish.sale_id) is not null
                                 order by placed_at desc

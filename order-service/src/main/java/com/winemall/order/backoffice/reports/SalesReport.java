@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// `total.gross` is the statement's total. The lists have the highest `gross` first.
 ///
 /// @param from absent only if a sale was asked for without a period, and has no bookings
-/// @param sale the release or allocation that was asked for
+/// @param sale the offer that was asked for
 /// @param delivery what the orders paid for delivery; with `wines` and `other` it makes the total
 /// @param other money that no line of an order explains, such as a late charge of another amount
 /// @param outsideSales the orders from the shelf; with `sales` they make the total
@@ -60,7 +60,7 @@ record SalesReport(
 
     record SaleEarnings(ReportedSale sale, SalesFigures figures) {}
 
-    /// @param allocation false for a release
+    /// @param allocation false for a release and for a ballot
     record ReportedSale(SaleId eventId, String name, boolean allocation) {}
 
     /// @param startsAt the day's first moment in the shop's zone

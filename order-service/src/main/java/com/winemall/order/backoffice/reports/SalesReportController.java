@@ -105,7 +105,7 @@ class SalesReportController {
 
     /// @param from the first day, in the shop's zone
     /// @param until the last day
-    /// @param eventId only the orders of this release or allocation
+    /// @param eventId only the orders of this offer
     @ParameterObject
     record SalesFilter(
             @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,

@@ -134,7 +134,7 @@ class SalesReports {
     private Map<SaleId, ReportedSale> sales(List<SaleId> ids) {
         return jdbc
                 .sql(
-                        "select id, name, kind = 'ALLOCATION' as allocation from sale where id = any(:ids::uuid[])")
+                        "select id, name, kind = 'ALLOCATION' as allocation from sale where id = offer_id and id = any(:ids::uuid[])")
                 .param("ids", texts(ids, SaleId::value))
                 .query((row, _) ->
                         new ReportedSale(

@@ -425,6 +425,16 @@ public final class Order {
         return placement.terms().minimumBottles();
     }
 
+    /// Returns the bottles below which the customer can only cancel the whole order. Bottles that
+    /// the shop has taken out go on counting towards the minimum of its offer (ADR 56).
+    public int bottlesToKeep() {
+        var takenOut =
+                Bottles.sum(
+                        state.basis.lines(),
+                        it -> bill().lineOf(it.productId()).withUnits(it.shopsFault()).bottles());
+        return Math.clamp((long) minimumBottles() - takenOut.count(), 0, bottles().count());
+    }
+
     public Checkout checkout() {
         return state.checkout;
     }

@@ -7,6 +7,7 @@ import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import com.winemall.contracts.Bottles;
 import org.jspecify.annotations.Nullable;
 
 /// Cancels or refunds a part of an order. If nothing is left of an order that was not sent, it is
@@ -17,8 +18,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
             "The shop is checking the records of this order. No part of it can be refunded until that is done";
 
     /// Cancels lines of an order that was not sent. What was paid for them is refunded. If the
-    /// customer cancels, the rest has to reach the minimums of its coupon and of free delivery
-    /// again.
+    /// customer cancels, the rest has to reach the minimums of its offer, of its coupon and of free
+    /// delivery again.
     public Outcome cancel(List<OrderLine> lines, Order.Cancellation why) {
         if (wereRemoved(lines) || order.status() == OrderStatus.CANCELLED) {
             return new Outcome.Settled(order);
@@ -45,6 +46,12 @@ public record ReductionRules(Order order, OrderBatch batch) {
             return notPossible(IN_DOUBT);
         }
         boolean isCustomer = why.reason() == CancelReason.CUSTOMER_REQUEST;
+        if (isCustomer
+                && Bottles.sum(split.rest(), LineItem::bottles).count() < order.bottlesToKeep()) {
+            return notPossible(
+                    "The offer has a minimum. Keep at least %d bottles, or cancel the whole order"
+                            .formatted(order.bottlesToKeep()));
+        }
         var withdrawn = withdrawals().announcedAmong(split.removedUnits());
         var difference = without(split, withdrawn, isCustomer ? ReturnReason.CHANGED_MIND : null);
         if (!isPaid && difference.billAfter().total() < batch.settings.payments().chargeMin()) {

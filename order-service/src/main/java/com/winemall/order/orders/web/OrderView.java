@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bought all that was paid for; present once some of it was cancelled or refunded
 /// @param keptForBox what a cancelled order pays for the delivery of the rest of its box
+/// @param minimumBottles that must remain if the customer cancels lines; absent if there is none
 /// @param confirmedAge the age that the customer has confirmed to have reached
 /// @param termsVersion of the merchant's terms that the customer was shown
 /// @param conditions under which it was placed; may be absent in the answer that accepts it
@@ -66,6 +67,7 @@ public record OrderView(
         @Nullable DirectPaymentView directPayment,
         @Nullable Integer position,
         @Nullable SaleId eventId,
+        @Nullable Integer minimumBottles,
         @Nullable ShipmentView shipment,
         @Nullable Fulfilment fulfilment,
         @Nullable PickupView pickup,
@@ -123,6 +125,7 @@ public record OrderView(
                 DirectPaymentView.of(order, showsBooks),
                 order.position(),
                 order.saleId(),
+                order.bottlesToKeep() == 0 ? null : order.bottlesToKeep(),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
                 PickupView.of(order.handover().pickup()),

@@ -18,6 +18,8 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.time.Duration;
 import java.util.Objects;
 import java.time.Instant;
+import com.winemall.contracts.SaleId;
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 
 /// Asks product-service for the units of a sale, and applies its replies. A repeated command has
@@ -219,7 +221,7 @@ public record AllotmentRules(LockedSale sale) {
                 sale.id,
                 sale.requests,
                 sale.plan.productId(),
-                sale.plan.quantity());
+                sale.plan.quantity(), otherOfferId());
     }
 
     AllotmentCommand allotStock() {
@@ -231,7 +233,13 @@ public record AllotmentRules(LockedSale sale) {
                 sale.id,
                 sale.plan.productId(),
                 quantity,
-                sale.plan.price());
+                sale.plan.price(), otherOfferId());
+    }
+
+    /// Returns null for the first item, whose id is that of the offer.
+    private @Nullable SaleId otherOfferId() {
+        var offerId = sale.current().item().offerId();
+        return offerId.equals(sale.id) ? null : offerId;
     }
 
     AllotmentCommand reduceAllotment() {

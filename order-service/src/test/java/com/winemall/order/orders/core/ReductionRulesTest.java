@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import com.winemall.contracts.SaleId;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReductionRulesTest {
@@ -36,6 +37,8 @@ class ReductionRulesTest {
     private static final OrderLine ONE_ALMAVIVA = new OrderLine(ALMAVIVA, 1);
     private static final OrderLine BOTH_ALMAVIVAS = new OrderLine(ALMAVIVA, 2);
     private static final OrderLine THE_BAROLO = new OrderLine(BAROLO, 1);
+    private static final SaleId OFFER = new SaleId(new UUID(5, 1));
+    private static final SaleId SECOND_ITEM = new SaleId(new UUID(5, 2));
 
     @Test
     void a_line_cancelled_before_the_payment_lowers_what_the_next_card_pays() {
@@ -70,6 +73,56 @@ class ReductionRulesTest {
         assertThat(it.event(OrderCancelRequested.class).note()).isEqualTo(BY_CUSTOMER.note());
         assertThat(cancel(it, ONE_ALMAVIVA)).isInstanceOf(Outcome.Settled.class);
         it.assertUnchanged();
+    }
+
+    @Test
+    void below_the_minimum_of_its_offer_a_customer_can_only_cancel_the_whole_order() {
+        var it = ofOfferWithMinimum(2).paid();
+
+        assertThat(cancel(it, ONE_ALMAVIVA)).isInstanceOf(Outcome.Reduced.class);
+        assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.NotPossible.class);
+        it.assertUnchanged();
+        assertThat(cancel(it, ONE_ALMAVIVA, THE_BAROLO)).isInstanceOf(Outcome.Settled.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "2, 1", "3, 2", "6, 2"})
+    void bottles_that_the_shop_takes_out_count_towards_the_minimum(int minimum, int toKeep) {
+        var it = ofOfferWithMinimum(minimum).accepted();
+
+        it.change(locked -> locked.reductions().cancel(List.of(THE_BAROLO), StoredOrder.BY_STAFF));
+
+        assertThat(it.order.units()).isEqualTo(2);
+        assertThat(it.order.bottlesToKeep()).isEqualTo(toKeep);
+    }
+
+    @Test
+    void each_line_keeps_its_item_and_counts_its_own_units() {
+        var it = ofOfferWithMinimum(0).paid();
+
+        refund(it, null, false, THE_BAROLO);
+        cancel(it, ONE_ALMAVIVA);
+        it.change(locked -> {
+            locked.reductions().stockSettled(Long.MAX_VALUE);
+            return locked;
+        });
+
+        assertThat(it.order.lines()).map(it.order::itemOf).containsExactly(OFFER, SECOND_ITEM);
+        assertThat(it.order.unitsKept()).containsExactly(1, 1);
+    }
+
+    private static StoredOrder ofOfferWithMinimum(int bottles) {
+        return new StoredOrder(
+                Order.ofSale(
+                        StoredOrder.ID,
+                        StoredOrder.CUSTOMER,
+                        List.of(
+                                LineItem.ofItem(OFFER, ALMAVIVA, 2),
+                                LineItem.ofItem(SECOND_ITEM, BAROLO, 1)),
+                        new Placement.Terms(
+                                OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, OFFER, null, bottles),
+                        StoredOrder.TIMES,
+                        StoredOrder.NOON));
     }
 
     @Test

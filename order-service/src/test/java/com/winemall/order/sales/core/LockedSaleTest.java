@@ -42,7 +42,7 @@ class LockedSaleTest {
 
         assertThat(stored.commands)
                 .containsExactly(
-                        new EarmarkStock(new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5));
+                        new EarmarkStock(new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5, null));
         assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(5));
         assertThat(stored.sale.awaitsUnits()).isTrue();
         assertThat(stored.whenDue().commands).hasSize(2);
@@ -68,7 +68,7 @@ class LockedSaleTest {
 
         assertThat(stored.<Boolean>change(it -> it.allotment().apply(late))).isFalse();
         assertThat(stored.last(EarmarkStock.class))
-                .isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9));
+                .isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9, null));
         assertThat(stored.sale.available()).isNull();
         assertThat(stored.sale.opensAt()).isEqualTo(NOON.plusSeconds(60));
     }
