@@ -62,6 +62,7 @@ final class SaleWorld {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int CUSTOMERS = 5;
     private static final String STAFF = "merchant";
+    private static final String CORKED = "Corked.";
 
     private final Random random;
     private final Network network;
@@ -129,6 +130,9 @@ final class SaleWorld {
             network.at(
                     START.plus(network.some(200_000)), () -> network.act(this::theMerchantEndsIt));
         }
+        if (sale.items().size() > 1 && random.nextBoolean()) {
+            network.at(START.plus(network.some(200_000)), () -> network.act(this::callOneWineOff));
+        }
         for (int i = 0; i < 30; i++) {
             network.at(START.plus(network.some(220_000)), () -> network.act(this::somebodyActs));
         }
@@ -158,6 +162,9 @@ final class SaleWorld {
         Set<String> happened = new HashSet<>();
         for (var item : sale.items()) {
             item.orders().forEach(order -> happened.add(order.origin() + " " + item.state(order)));
+            if (item.current().cancellation() != null && item.orders().stream().anyMatch(it -> !it.status().isEnded())) {
+                happened.add("kept without a wine that was called off");
+            }
             if (item.current().shrinkage().taken() > 0) {
                 happened.add("sold at the counter");
             }
@@ -211,7 +218,7 @@ final class SaleWorld {
         int quantity = 1 + random.nextInt(3);
         var item = anyItem();
         return switch (random.nextInt(24)) {
-            case 0 -> sale.change(it -> askForMore(it, item));
+            case 0 -> askForMore(item);
             case 1 -> stock.receive(item.wine(), quantity);
             case 2 -> aStrangerOrders(item.wine(), quantity);
             case 3 -> cancelAnOrder();
@@ -267,11 +274,15 @@ final class SaleWorld {
         return switch (random.nextInt(4)) {
             case 0 -> {
                 isClosedEarly = true;
-                yield sale.change(LockedSale::close);
+                yield sale.changeOffer(it -> it.rules().close());
             }
-            case 1 -> sale.items().size() > 1 ? Following.nothing() : sale.change(it -> it.cancelling().delete(STAFF));
-            default -> sale.change(it -> it.cancelling().cancel("Corked."));
+            case 1 -> sale.command(it -> it.delete(STAFF));
+            default -> sale.changeOffer(it -> it.rules().cancel(CORKED));
         };
+    }
+
+    private Following callOneWineOff() {
+        return sale.changeOffer(it -> it.rules().cancel(anyItem().id(), CORKED));
     }
 
     private void changeTheList(LockedOffer locked) {
@@ -285,27 +296,13 @@ final class SaleWorld {
                 "a part of a refused list was stored");
     }
 
-    private void askForMore(LockedSale locked, SimulatedItem item) {
-        var it = locked.current().plan();
-        locked.planning()
-                .replan(
-                        new SalePlan(
-                                it.name(),
-                                it.productId(),
-                                it.quantity() + (it.productId().equals(item.wine()) ? 2 : 0),
-                                it.price(),
-                                it.startsAt(),
-                                it.endsAt().plusSeconds(sale.items().size() == 1 ? 10 : 0),
-                                it.perCustomer(),
-                                false,
-                                null,
-                                List.of(),
-                                null,
-                                Safeguards.NONE,
-                                null,
-                                List.of(),
-                                it.minimumBottles(),
-                                null));
+    private Following askForMore(SimulatedItem item) {
+        var plans = sale.items().stream().map(it -> extended(it.current().plan(), it == item ? 2 : 0)).toList();
+        return sale.command(it -> it.replan(plans, _ -> Leftover.FOR_SALE, STAFF));
+    }
+
+    private static SalePlan extended(SalePlan it, int moreUnits) {
+        return new SalePlan(it.name(), it.productId(), it.quantity() + moreUnits, it.price(), it.startsAt(), it.endsAt().plusSeconds(10), it.perCustomer(), false, null, List.of(), null, Safeguards.NONE, null, List.of(), it.minimumBottles(), null);
     }
 
     /// Bottles break, or the merchant wants them for the shelf.
@@ -391,10 +388,19 @@ final class SaleWorld {
                         || order.saleId() == null
                         || order.status() != OrderStatus.STOCK_OUT,
                 order.id() + " did not get the units that it was promised");
+        require(
+                !isCalledOffWithOtherWines(order),
+                order.id() + " has lost a wine that was not called off");
         if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
             network.after(
                     network.some(30_000), () -> network.act(() -> orders.pay(order.id(), Card.OK)));
         }
+    }
+
+    private boolean isCalledOffWithOtherWines(Order order) {
+        return order.cancellation() != null
+                && CORKED.equals(order.cancellation().message())
+                && order.linesLeft().stream().anyMatch(it -> sale.item(order.itemOf(it)).current().cancellation() == null);
     }
 
     private void afterTransaction() {
@@ -503,7 +509,7 @@ final class SaleWorld {
                             .map(QueueEvent::customerId)
                             .toList();
             for (var order : item.orders()) {
-                require(order.status().isEnded(), order.id() + " has outlived its cancelled sale");
+                require(order.status().isEnded() || item.lineOf(order).quantity() == 0, order.id() + " has outlived its cancelled sale");
                 require(told.contains(order.customerId()), order.customerId() + " was not told");
             }
         }

@@ -124,7 +124,7 @@ final class SimulatedItem implements SaleRecords {
 
     @Override
     public Set<OrderId> cancellableOrders(int max) {
-        return orders().stream()
+        return withUnits()
                 .filter(it ->
                         switch (it.status()) {
                             case NOTPAYED, PREPARING, READY -> true;
@@ -139,7 +139,7 @@ final class SimulatedItem implements SaleRecords {
     @Override
     public OrderCounts orderCounts() {
         long open =
-                orders().stream()
+                withUnits()
                         .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
                         .count();
         return new OrderCounts((int) open, 0, List.of());
@@ -163,8 +163,13 @@ final class SimulatedItem implements SaleRecords {
                 .toList();
     }
 
+    /// Leaves out the orders from which this wine was taken out.
+    Stream<Order> withUnits() {
+        return orders().stream().filter(it -> lineOf(it).quantity() > 0);
+    }
+
     boolean hasLiveOrder(CustomerId customer) {
-        return orders().stream()
+        return withUnits()
                 .anyMatch(it -> it.customerId().equals(customer) && !it.status().isEnded());
     }
 

@@ -30,7 +30,7 @@ final class SimulatedPool implements ReleasePools {
     private final Set<SaleId> closedItems = new HashSet<>();
     private Instant opensAt;
     private Instant closesAt;
-    private boolean isSettled;
+    private final Set<SaleId> settledItems = new HashSet<>();
     private int ids;
 
     SimulatedPool(SimulatedOrders orders, SimulatedSale sale) {
@@ -54,7 +54,7 @@ final class SimulatedPool implements ReleasePools {
         return isClosed(item) ? 0 : quantity(item) - taken(item) - onTheirWay;
     }
 
-    /// Stores one admission with its order, or settles the pool.
+    /// Stores one admission with its order, or settles a closed item.
     Following write() {
         if (!notStored.isEmpty()) {
             var customer = notStored.keySet().iterator().next();
@@ -74,9 +74,10 @@ final class SimulatedPool implements ReleasePools {
                             orders.times(),
                             orders.now()));
         }
-        if (isClosed() && !isSettled) {
-            isSettled = true;
-            return sale.change(locked -> locked.closing().admissionsStored());
+        for (var item : quantities.keySet()) {
+            if (isClosed(item) && settledItems.add(item)) {
+                return sale.change(sale.item(item), locked -> locked.closing().admissionsStored());
+            }
         }
         return Following.nothing();
     }

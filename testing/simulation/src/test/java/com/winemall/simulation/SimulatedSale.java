@@ -1,6 +1,5 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.SaleId;
@@ -23,6 +22,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.function.Function;
+import com.winemall.order.sales.core.OfferRules;
+import com.winemall.order.sales.core.Refusal;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The tables and the timer of one offer, around the real [LockedOffer] and [LockedShare]. They are
@@ -102,6 +104,17 @@ final class SimulatedSale implements SimulatedService {
     Following changeOffer(Consumer<LockedOffer> rule) {
         var offer = new LockedOffer(offer(), this::item, context());
         rule.accept(offer);
+        return commit(offer);
+    }
+
+    /// As `RunSaleHandler`, which rolls back after a refusal.
+    Following command(Function<OfferRules, Optional<Refusal>> rule) {
+        var offer = new LockedOffer(offer(), this::item, context());
+        return rule.apply(offer.rules()).isPresent() ? Following.nothing() : commit(offer);
+    }
+
+    private Following commit(LockedOffer offer) {
+        var following = Following.nothing();
         offer.finish();
         for (var locked : offer.items()) {
             var after = locked.current();
@@ -110,8 +123,9 @@ final class SimulatedSale implements SimulatedService {
             }
             item(after.id()).store(after);
             locked.allotment().promise().ifPresent(locked.effects().commands()::add);
+            locked.effects().cancelledOrders().forEach(id -> following.and(orders.change(id, locked.cancelling()::applyTo)));
         }
-        return store(it -> offer.item(it.id()).effects());
+        return following.and(store(it -> offer.item(it.id()).effects()));
     }
 
     /// As `SaleChanges.changeShare`.
@@ -147,9 +161,6 @@ final class SimulatedSale implements SimulatedService {
         effects.log().forEach(entry -> network.tell("item", sale.item().position(), entry));
         var following = Following.nothing();
         effects.placedOrders().forEach(order -> following.and(orders.place(order)));
-        var why = new Order.Cancellation(CancelReason.OPERATOR, sale.cancellationMessage());
-        effects.cancelledOrders()
-                .forEach(id -> following.and(orders.change(id, it -> it.cancel(why))));
         effects.commands().forEach(command -> following.throughOutbox(stock, command));
         return following;
     }

@@ -339,13 +339,11 @@ public final class ListRules implements AdmissionRules {
         if (!sale.isOver() && sale.current().cancellation() == null) {
             openShares().forEach(it -> withdrawOffer(it.customerId()));
         }
-        // The times are those of the whole offer, so they stay until its last wine closes.
-        var items = sale.offer.items();
-        if (items.stream().allMatch(it -> it.id.equals(sale.id) || it.status.isOver())) {
-            var start = LockedSale.earlier(sale.plan.startsAt(), sale.now);
-            var end = LockedSale.earlier(sale.plan.endsAt(), sale.now);
-            items.forEach(it -> it.list().setPlan(it.plan.between(start, end)));
-        }
+        var plan = sale.plan;
+        setPlan(
+                plan.between(
+                        LockedSale.earlier(plan.startsAt(), sale.now),
+                        LockedSale.earlier(plan.endsAt(), sale.now)));
     }
 
     @Override
