@@ -2226,6 +2226,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       requestBody:
         content:
           application/json:
@@ -2625,6 +2631,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       responses:
         "200":
           content:
@@ -2643,6 +2655,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -3079,6 +3097,12 @@ paths:
           type: string
           format: uuid
       - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
+      - in: query
         name: page
         required: false
         schema:
@@ -3124,6 +3148,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       responses:
         "204":
           description: No Content
@@ -3138,6 +3168,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -3159,6 +3195,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -3187,6 +3229,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -3221,6 +3269,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid
@@ -12751,6 +12805,27 @@ components:
           minimum: 1
       required:
       - quantity
+    ItemProgress:
+      type: object
+      properties:
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        stage:
+          type: string
+          enum:
+          - SCHEDULED
+          - OPEN
+          - SOLD_OUT
+          - ENDED
+          - CANCELED
+      required:
+      - productId
+      - quantity
+      - stage
     ItemTier:
       type: object
       properties:
@@ -17246,6 +17321,10 @@ components:
         endsAt:
           type: string
           format: date-time
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ItemProgress"
         opensAt:
           type: string
           format: date-time
@@ -17270,6 +17349,7 @@ components:
           - CANCELED
       required:
       - endsAt
+      - items
       - opensAt
       - productId
       - quantity

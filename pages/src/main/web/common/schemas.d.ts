@@ -1896,6 +1896,11 @@ export interface components {
         IssueCoupons: {
             quantity: number;
         };
+        ItemProgress: {
+            productId: string;
+            quantity: number;
+            stage: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "ENDED" | "CANCELED";
+        };
         ItemTier: {
             perCustomer?: number;
             quantity?: number;
@@ -3155,6 +3160,7 @@ export interface components {
         };
         SaleProgress: {
             endsAt: string;
+            items: components["schemas"]["ItemProgress"][];
             opensAt: string;
             productId: string;
             quantity: number;
@@ -5074,6 +5080,9 @@ export interface operations {
     };
     eventChange: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5285,6 +5294,9 @@ export interface operations {
     };
     callOffProgress: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5300,6 +5312,9 @@ export interface operations {
     };
     callOffCallOff: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5562,6 +5577,7 @@ export interface operations {
     wishAll: {
         parameters: {
             query?: {
+                productId?: string;
                 page?: number;
                 size?: number;
                 after?: string | null;
@@ -5581,6 +5597,9 @@ export interface operations {
     };
     wishMine: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5596,6 +5615,9 @@ export interface operations {
     };
     wishWish: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5616,6 +5638,9 @@ export interface operations {
     };
     wishWithdraw: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5628,6 +5653,9 @@ export interface operations {
     };
     wishGrant: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
                 wishId: string;
@@ -5649,6 +5677,9 @@ export interface operations {
     };
     eventWriteOff: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             header?: {
                 "Idempotency-Key"?: string;
             };

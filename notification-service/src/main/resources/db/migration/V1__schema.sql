@@ -239,7 +239,7 @@ create index restock_subscription_customer on restock_subscription (customer_id)
 create table watched_release (
     id           uuid        not null,
     name         text        not null,
-    product_id   uuid        not null,
+    product_ids  uuid[]      not null,
     last_opening timestamptz not null, -- when it opens to all customers
     openings     json        not null,
     constraint watched_release_pk primary key (id)

@@ -47,6 +47,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reminders of releases and announcements, from the request to the mail provider.
@@ -68,6 +69,7 @@ class TellingCustomersIT {
     private final SaleId release = new SaleId(UUID.randomUUID());
 
     private final ProductId wine = new ProductId(UUID.randomUUID());
+    private final List<SaleLookup.Item> items = new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L)));
     private final UUID group = UUID.randomUUID();
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
@@ -132,6 +134,22 @@ class TellingCustomersIT {
 
         jdbc.sql("update expected_rush set ends_at = ends_at - interval '15 minutes'").update();
         assertRush(gauges, meters, 0, 0);
+    }
+
+    @Test
+    void an_offer_has_one_reminder_which_begins_with_the_wine_that_the_customer_waits_for() {
+        var first = new ProductId(UUID.randomUUID());
+        SHOP.wines.put(first, new WineLookup(first, LocalizedText.of("Chablis"), 40_000, 1, 750, true, 5));
+        items.addFirst(new SaleLookup.Item(first, null));
+        var customer = customer();
+        subscribe(customer);
+
+        opensIn(Duration.ofMinutes(10));
+        timer.run();
+
+        var facts = JsonMapper.shared().readTree(jdbc.sql("select facts::text from mail where customer_id = ?").param(customer.value()).query(String.class).single());
+        assertThat(facts.at("/wine/productId").asString()).isEqualTo(wine.toString());
+        assertThat(facts.at("/otherWines/0/productId").asString()).isEqualTo(first.toString());
     }
 
     @Test
@@ -486,8 +504,8 @@ class TellingCustomersIT {
                         release,
                         true,
                         "Noon",
-                        wine,
-                        70_000L,
+                        items,
+                        null,
                         List.of(new SaleLookup.Opening(null, null, opening, false)),
                         opening.plus(Duration.ofHours(6)),
                         Duration.ofSeconds(1),

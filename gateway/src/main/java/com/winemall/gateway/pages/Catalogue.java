@@ -16,6 +16,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads wines and sales for the heads of pages and for the sitemap, as a visitor would.
@@ -54,10 +56,22 @@ class Catalogue {
     Mono<JsonNode> releaseOf(String wineId) {
         return parsed(shared.getRecent("/api/events?size=" + PAGE_SIZE, null))
                 .flatMapIterable(page -> page.path("content").values())
+                .flatMapIterable(Catalogue::itemsOf)
                 .filter(release ->
                         wineId.equalsIgnoreCase(release.path("productId").asString(""))
                                 && !release.path("status").asString("").equals("CLOSED"))
                 .next();
+    }
+
+    /// Returns the release once for each of its wines, with that wine's price and status.
+    static List<JsonNode> itemsOf(JsonNode release) {
+        if (!release.has("items")) {
+            return List.of(release);
+        }
+        return release.path("items")
+                .valueStream()
+                .<JsonNode>map(item -> JsonMapper.shared().createObjectNode().setAll((ObjectNode) release).putNull("price").setAll((ObjectNode) item))
+                .toList();
     }
 
     Flux<JsonNode> wines() {

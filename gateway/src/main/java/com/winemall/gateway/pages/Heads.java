@@ -99,13 +99,7 @@ class Heads {
                             .flatMap(release ->
                                     catalogue
                                             .wine(release.path("productId").asString())
-                                            .map(wine ->
-                                                    head(
-                                                            key,
-                                                            address,
-                                                            wine,
-                                                            offer(wine, release),
-                                                            dateAndPrice(address, wine, release))))
+                                            .map(wine -> ofRelease(key, address, wine, release)))
                             .map(this::tags);
             default -> Mono.just(tags(head(page, key, address)));
         };
@@ -117,6 +111,26 @@ class Heads {
         return textOr(wine, "status", "PUBLISHED").equals("PUBLISHED")
                 ? bestOffer(wine).map(offer -> tags(head(key, address, wine, offer, "")))
                 : Mono.just(unlisted());
+    }
+
+    /// An offer of several wines has its own name, and neither one price nor one product.
+    private Head ofRelease(String key, PageAddress address, JsonNode wine, JsonNode release) {
+        if (release.path("items").size() < 2) {
+            return head(key, address, wine, offer(wine, release), dateAndPrice(address, wine, release));
+        }
+        var name = release.path("name").asString();
+        return new Head(
+                TEXTS.get(language(address), key + ".title", name),
+                shortened(start(address, release) + " · " + name),
+                look(),
+                address,
+                address.resolve(picture(wine)),
+                null);
+    }
+
+    private String start(PageAddress address, JsonNode release) {
+        var start = Instant.parse(release.path("startsAt").asString());
+        return TEXTS.datePattern(language(address), "release.date").format(start.atZone(settings.get().zone()));
     }
 
     private String tags(Head head) {
@@ -195,10 +209,9 @@ class Heads {
     private String dateAndPrice(PageAddress address, JsonNode wine, JsonNode release) {
         var shop = settings.get();
         var format = TEXTS.datePattern(language(address), "release.date");
-        var start = Instant.parse(release.path("startsAt").asString()).atZone(shop.zone());
         return "%s · %s · "
                 .formatted(
-                        format.format(start),
+                        start(address, release),
                         shop.currency().format(price(wine, release), format.getLocale()));
     }
 

@@ -26,7 +26,7 @@ class Preloads {
     private static final String CLOSURE = "/api/closure";
     private static final String STORES = "/api/stores";
 
-    /// The paths of shared answers, by the paths of the pages. A release also brings its wine. It
+    /// The paths of shared answers, by the paths of the pages. A release also brings its wines. It
     /// has the stores because a winner chooses one right after the click, when the shop is busiest.
     private static final Map<String, List<String>> PATHS =
             Map.ofEntries(
@@ -63,7 +63,7 @@ class Preloads {
                 .flatMap(path -> read(path.replace("{id}", address.id()), member, missing))
                 .flatMap(answer ->
                         answer.path().startsWith(RELEASES)
-                                ? read(wineOf(answer), member, missing).startWith(answer)
+                                ? winesOf(answer).flatMap(wine -> read(wine, member, missing)).startWith(answer)
                                 : Flux.just(answer))
                 .take(Catalogue.TIMEOUT)
                 .doOnNext(answer -> missing.remove(answer.path()))
@@ -71,9 +71,9 @@ class Preloads {
                 .map(answers -> new Tags(element(answers), missing.isEmpty()));
     }
 
-    private static String wineOf(Answer release) {
-        return "/api/products/"
-                + JsonMapper.shared().readTree(release.body()).path("productId").asString("");
+    private static Flux<String> winesOf(Answer release) {
+        return Flux.fromIterable(Catalogue.itemsOf(JsonMapper.shared().readTree(release.body())))
+                .map(item -> "/api/products/" + item.path("productId").asString(""));
     }
 
     /// @param missing gets the path, unless the visitor may not read it

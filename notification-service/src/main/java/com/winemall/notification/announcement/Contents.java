@@ -32,13 +32,8 @@ class Contents {
         if (draft.eventId() != null) {
             return lookups.sale(new SaleId(draft.eventId()))
                     .filter(sale -> !sale.over() && !sale.soldOut())
-                    .flatMap(sale ->
-                            lookups.wine(sale.productId())
-                                    .map(wine ->
-                                            content(
-                                                    draft,
-                                                    List.of(SaleContents.shown(sale, wine)),
-                                                    announced(sale))));
+                    .map(sale -> content(draft, SaleContents.shown(sale, lookups), announced(sale)))
+                    .filter(it -> !it.wines().isEmpty());
         }
         var wines =
                 draft.wines().stream()
@@ -68,7 +63,9 @@ class Contents {
                 sale.openings().size() > 1 ? sale.lastOpening() : null,
                 sale.endsAt(),
                 SaleContents.limits(sale),
-                sale.lotteryBefore(sale.firstOpening()));
+                sale.lotteryBefore(sale.firstOpening()),
+                SaleContents.offerName(sale),
+                sale.entriesUntil());
     }
 
     private static NoticeMail.Announcement content(

@@ -76,14 +76,18 @@ public class CorrectionTimer {
     }
 
     private Optional<NoticeMail.Announcement> correction(SaleLookup sale) {
-        return lookups.wine(sale.productId())
-                .map(wine ->
-                        new NoticeMail.Announcement(
-                                TEXTS.inAllLanguages("moved.subject", wine.title()),
-                                TEXTS.inAllLanguages("moved.message"),
-                                List.of(SaleContents.shown(sale, wine)),
-                                Contents.announced(sale),
-                                false));
+        var wines = SaleContents.shown(sale, lookups);
+        if (wines.isEmpty()) {
+            return Optional.empty();
+        }
+        var times = Contents.announced(sale);
+        return Optional.of(
+                new NoticeMail.Announcement(
+                        TEXTS.inAllLanguages("moved.subject", times.titleWith(wines)),
+                        TEXTS.inAllLanguages("moved.message"),
+                        wines,
+                        times,
+                        false));
     }
 
     private void correct(Followed before, NoticeMail.Announcement correction) {
@@ -107,7 +111,7 @@ public class CorrectionTimer {
         mails.withdrawAll(last.cause());
         if (clock.instant()
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
-            var wine = last.content().wines().getFirst().title();
+            var wine = sale.titleWith(last.content().wines());
             var calledOff =
                     new NoticeMail.Announcement(
                             TEXTS.inAllLanguages("called-off.subject", wine),

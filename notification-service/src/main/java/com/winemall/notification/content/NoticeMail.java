@@ -22,6 +22,9 @@ public sealed interface NoticeMail extends MailContent {
     /// @param moved true if the customer was told another time before
     /// @param requested true if the customer asked for this reminder, and false if the customer has
     ///   a restock notice for the wine
+    /// @param otherWines of the offer; `wine` is its first, or that of the restock notice
+    /// @param offerName absent for a sale of one wine
+    /// @param entriesUntil absent unless it is a ballot
     record ReleaseReminder(
             SaleId releaseId,
             ShownWine wine,
@@ -30,8 +33,15 @@ public sealed interface NoticeMail extends MailContent {
             @Nullable AccountLimits limits,
             boolean open,
             boolean moved,
-            boolean requested)
+            boolean requested,
+            List<ShownWine> otherWines,
+            @Nullable String offerName,
+            @Nullable Instant entriesUntil)
             implements NoticeMail {
+
+        public LocalizedText heading() {
+            return offerName == null ? wine.title() : LocalizedText.of(offerName);
+        }
 
         public TimeOfDay openingTime() {
             return new TimeOfDay(opensAt);
@@ -67,6 +77,8 @@ public sealed interface NoticeMail extends MailContent {
         /// @param opensToAllAt absent unless some customers can enter earlier, at `opensAt`
         /// @param lotteryFrom when the first lottery begins to take entries; absent if that is only
         ///   a moment before the opening
+        /// @param offerName absent for a sale of one wine
+        /// @param entriesUntil absent unless it is a ballot
         public record AnnouncedSale(
                 SaleId id,
                 boolean release,
@@ -74,13 +86,20 @@ public sealed interface NoticeMail extends MailContent {
                 @Nullable Instant opensToAllAt,
                 Instant endsAt,
                 @Nullable AccountLimits limits,
-                @Nullable Instant lotteryFrom) {
+                @Nullable Instant lotteryFrom,
+                @Nullable String offerName,
+                @Nullable Instant entriesUntil) {
+
+            public LocalizedText titleWith(List<ShownWine> wines) {
+                return offerName == null ? wines.getFirst().title() : LocalizedText.of(offerName);
+            }
 
             /// Compares the times that a mail names. It does not name the end of a release.
             public boolean hasTimesOf(AnnouncedSale other) {
                 return opensAt.equals(other.opensAt)
                         && Objects.equals(opensToAllAt, other.opensToAllAt)
                         && Objects.equals(lotteryFrom, other.lotteryFrom)
+                        && Objects.equals(entriesUntil, other.entriesUntil)
                         && (release || endsAt.equals(other.endsAt));
             }
         }

@@ -32,7 +32,8 @@ public sealed interface OfferMail extends MailContent {
 
     /// @param message the merchant's words; absent if a release was closed or deleted before it
     ///   opened
-    record SaleCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine)
+    /// @param othersStay true if only this wine of an offer was called off
+    record SaleCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine, boolean othersStay)
             implements AboutOffer {}
 
     /// @param path of the page that shows the place

@@ -5,6 +5,7 @@ import com.winemall.notification.content.NoticeMail;
 import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.starter.calls.api.WineLookup;
 import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Turns what was looked up into the parts of a mail.
@@ -19,9 +20,17 @@ public final class SaleContents {
                 : new NoticeMail.AccountLimits(sale.confirmedBefore(), sale.boughtBefore());
     }
 
-    /// Returns the sale's wine at the price of the sale.
-    public static NoticeMail.ShownWine shown(SaleLookup sale, WineLookup wine) {
-        return shownAt(wine, Objects.requireNonNullElse(sale.price(), wine.price()));
+    /// Returns the sale's wines at its prices. Do not call this in a transaction, because it calls
+    /// product-service.
+    public static List<NoticeMail.ShownWine> shown(SaleLookup sale, Lookups lookups) {
+        return sale.items().stream()
+                .flatMap(item -> lookups.wine(item.productId()).map(wine -> shownAt(wine, Objects.requireNonNullElse(item.price(), wine.price()))).stream())
+                .toList();
+    }
+
+    /// Returns null for a sale of one wine, whose mails have the title of that wine.
+    public static @Nullable String offerName(SaleLookup sale) {
+        return sale.items().size() > 1 ? sale.name() : null;
     }
 
     public static NoticeMail.ShownWine shownAt(WineLookup wine, long unitPrice) {

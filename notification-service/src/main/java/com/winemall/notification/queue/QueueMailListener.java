@@ -47,7 +47,7 @@ class QueueMailListener extends MailListener<QueueEvent> {
                 new Addressee.Customer(event.customerId()),
                 switch (event) {
                     case QueueEvent.SaleCalledOff it ->
-                            new OfferMail.SaleCalledOff(it.eventName(), it.message(), it.wine());
+                            new OfferMail.SaleCalledOff(it.eventName(), it.message(), it.wine(), it.ticket() > 0);
                     case QueueEvent.QueueJoined it ->
                             new OfferMail.QueueJoined(
                                     it.eventName(),

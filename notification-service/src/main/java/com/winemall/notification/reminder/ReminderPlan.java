@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which reminders of one release are to be written now, and which of the written ones are
@@ -99,19 +100,23 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         return release.calledOff() != null || now.isBefore(earliest.at());
     }
 
-    Mail mail(MailId id, Wanted wanted, WineLookup wine) {
+    Mail mail(MailId id, Wanted wanted, List<NoticeMail.ShownWine> wines) {
         var customer = wanted.customer();
+        var wine = wines.stream().filter(it -> it.productId().equals(customer.wine())).findAny().orElse(wines.getFirst());
         var opensAt = openingFor(customer).at();
         var content =
                 new NoticeMail.ReleaseReminder(
                         release.id(),
-                        SaleContents.shown(release, wine),
+                        wine,
                         opensAt,
                         release.lotteryBefore(opensAt),
                         SaleContents.limits(release),
                         !now.isBefore(opensAt),
                         wanted.moved(),
-                        customer.requested());
+                        customer.requested(),
+ wines.stream().filter(it -> !it.equals(wine)).toList(),
+ SaleContents.offerName(release),
+ release.entriesUntil());
         return new Mail(
                 id,
                 wanted.cause(),
@@ -152,13 +157,15 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// @param requested true if the customer asked for a reminder, and false if the customer has a
     ///   restock notice for the wine
     /// @param shown the opening that the customer saw when asking; absent for a restock notice
+    /// @param wine of the restock notice
     record Interested(
             CustomerId id,
             Instant since,
             Grade grade,
             Set<UUID> groups,
             boolean requested,
-            @Nullable Instant shown) {}
+            @Nullable Instant shown,
+            @Nullable ProductId wine) {}
 
     /// @param moved whether the customer knows another time
     record Wanted(Interested customer, String cause, boolean moved) {

@@ -25,6 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import com.winemall.notification.content.NoticeMail.ShownWine;
+import com.winemall.notification.lookup.SaleContents;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Compares the reminders with the releases that order-service has now. A reminder is written only
@@ -74,23 +76,24 @@ public class ReminderTimer {
     }
 
     private void remind(SaleLookup release) {
-        long interested = reminders.countInterested(release.id(), release.productId());
+        long interested = reminders.countInterested(release.id(), release.wines());
         var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
-        var wine =
-                interested > 0 ? lookups.wine(release.productId()) : Optional.<WineLookup>empty();
+        List<ShownWine> wines = interested > 0 ? SaleContents.shown(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
             reminders.watch(release);
             var written = reminders.written(release.id());
             var wanted =
-                    plan.wanted(reminders.interested(release.id(), release.productId()), written);
+                    plan.wanted(reminders.interested(release.id(), release.wines()), written);
             mails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
-            wine.ifPresent(it -> write(plan, it, ReminderPlan.toWrite(wanted, written)));
+            if (!wines.isEmpty()) {
+ write(plan, wines, ReminderPlan.toWrite(wanted, written));
+ }
         });
     }
 
-    private void write(ReminderPlan plan, WineLookup wine, List<Wanted> due) {
+    private void write(ReminderPlan plan, List<ShownWine> wines, List<Wanted> due) {
         var written =
-                mails.write(due.stream().map(it -> plan.mail(mails.newId(), it, wine)).toList());
+                mails.write(due.stream().map(it -> plan.mail(mails.newId(), it, wines)).toList());
         if (!written.isEmpty()) {
             log.atInfo()
                     .addKeyValue("saleId", plan.release().id())
@@ -113,9 +116,9 @@ public class ReminderTimer {
                         ? new OfferMail.SaleCalledOff(
                                 watched.name(),
                                 release.map(SaleLookup::calledOff).orElse(null),
-                                lookups.wine(watched.productId())
+                                watched.wines().size() > 1 ? null : lookups.wine(watched.wines().getFirst())
                                         .map(WineLookup::title)
-                                        .orElse(null))
+                                        .orElse(null), false)
                         : null;
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {
@@ -140,7 +143,7 @@ public class ReminderTimer {
             MailContent calledOff,
             Set<CustomerId> reached) {
         mails.write(
-                reminders.interested(release.id(), release.productId()).stream()
+                reminders.interested(release.id(), release.wines()).stream()
                         .filter(it -> it.requested() || reached.contains(it.id()))
                         .filter(it -> plan.isEmpty() || plan.get().isCalledOffFor(it))
                         .map(it ->

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The tables `watched_release` and `release_reminder`.
@@ -31,16 +32,17 @@ public class Reminders {
     /// advertising, which needs consent.
     private static final String INTERESTED =
             """
-            (select distinct on (customer_id) customer_id, since, grade, requested, openings
-             from (select customer_id, since, grade, true as requested, openings
+            (select distinct on (customer_id) customer_id, since, grade, requested, openings, wine
+             from (select customer_id, since, grade, true as requested, openings, null::uuid as wine
                    from release_reminder
                    where release_id = :release
                    union all
-                   select customer_id, since, 'STANDARD', false, null
+                   select customer_id, since, 'STANDARD', false, null, product_id
                    from restock_subscription
-                   where product_id = :product and state = 'SUBSCRIBED' and ordered_at is null)
+                   where product_id = any(:wines::uuid[])
+                     and state = 'SUBSCRIBED' and ordered_at is null)
                   as wanted
-             order by customer_id, requested desc) as interested
+             order by customer_id, requested desc, since) as interested
             """;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -68,27 +70,27 @@ public class Reminders {
     void watch(SaleLookup release) {
         jdbc.sql(
                         """
-                        insert into watched_release (id, name, product_id, last_opening, openings)
-                        values (:id, :name, :product, :lastOpening, :openings::json)
+                        insert into watched_release (id, name, product_ids, last_opening, openings)
+                        values (:id, :name, :wines::uuid[], :lastOpening, :openings::json)
                         on conflict (id) do update
-                        set name = excluded.name, product_id = excluded.product_id,
+                        set name = excluded.name, product_ids = excluded.product_ids,
                             last_opening = excluded.last_opening, openings = excluded.openings
                         """)
                 .param("id", release.id().value())
                 .param("name", release.name())
-                .param("product", release.productId().value())
+                .param("wines", texts(release.wines(), ProductId::value))
                 .param("lastOpening", utc(release.lastOpening()))
                 .param("openings", JSON.writeValueAsString(release.openings()))
                 .update();
     }
 
     List<Watched> watched() {
-        return jdbc.sql("select id, name, product_id, last_opening from watched_release")
+        return jdbc.sql("select id, name, product_ids, last_opening from watched_release")
                 .query((row, _) ->
                         new Watched(
                                 new SaleId(row.getObject("id", UUID.class)),
                                 row.getString("name"),
-                                new ProductId(row.getObject("product_id", UUID.class)),
+                                Stream.of((UUID[]) row.getArray("product_ids").getArray()).map(ProductId::new).toList(),
                                 instant(row, "last_opening")))
                 .list();
     }
@@ -155,24 +157,24 @@ public class Reminders {
         }
     }
 
-    long countInterested(SaleId release, ProductId product) {
+    long countInterested(SaleId release, List<ProductId> wines) {
         return jdbc.sql("select count(*) from " + INTERESTED)
                 .param("release", release.value())
-                .param("product", product.value())
+                .param("wines", texts(wines, ProductId::value))
                 .query(Long.class)
                 .single();
     }
 
-    List<Interested> interested(SaleId release, ProductId product) {
+    List<Interested> interested(SaleId release, List<ProductId> wines) {
         return jdbc.sql(
                         """
                         select customer_id, since, grade, coalesce(groups, '{}') as groups, requested,
-                               openings
+                               openings, wine
                         from %s left join customer on id = customer_id
                         """
                                 .formatted(INTERESTED))
                 .param("release", release.value())
-                .param("product", product.value())
+                .param("wines", texts(wines, ProductId::value))
                 .query((row, _) -> readInterested(row))
                 .list();
     }
@@ -183,13 +185,15 @@ public class Reminders {
         var groups = Set.copyOf(List.of((UUID[]) row.getArray("groups").getArray()));
         var json = row.getString("openings");
         var seen = json == null ? null : List.of(JSON.readValue(json, SaleLookup.Opening[].class));
+        var wine = row.getObject("wine", UUID.class);
         return new Interested(
                 customer(row),
                 since,
                 grade,
                 groups,
                 row.getBoolean("requested"),
-                seen == null ? null : SaleLookup.openingAmong(seen, grade, groups, since).at());
+                seen == null ? null : SaleLookup.openingAmong(seen, grade, groups, since).at(),
+                wine == null ? null : new ProductId(wine));
     }
 
     List<Written> written(SaleId release) {
@@ -219,5 +223,5 @@ public class Reminders {
     }
 
     /// A release as it was last seen.
-    record Watched(SaleId id, String name, ProductId productId, Instant lastOpening) {}
+    record Watched(SaleId id, String name, List<ProductId> wines, Instant lastOpening) {}
 }

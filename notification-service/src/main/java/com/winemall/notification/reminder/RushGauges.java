@@ -89,7 +89,7 @@ public class RushGauges implements KeepsRows {
     }
 
     private void storeIfNear(SaleLookup release) {
-        long customers = reminders.countInterested(release.id(), release.productId());
+        long customers = reminders.countInterested(release.id(), release.wines());
         new ReminderPlan(release, mails.timeToSend(customers), clock.instant())
                 .rushUntil(shop.get().timesToPay().paymentWindow())
                 .ifPresent(end -> store(release.id(), customers, end));

@@ -49,6 +49,7 @@ class MailClaims {
                     when 'EVENT_CALLED_OFF'
                     then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
                                           'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED', 'BALLOT_LOST')
+                         and later.facts ->> 'othersStay' is distinct from 'true'
                     when 'QUEUE_CLOSED'
                     then earlier.kind = 'QUEUE_JOINED'
                          and (later.cause = earlier.cause or later.facts ->> 'forCoupon' = 'true')

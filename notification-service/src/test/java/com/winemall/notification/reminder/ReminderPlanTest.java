@@ -83,7 +83,7 @@ class ReminderPlanTest {
                                 BOTH,
                                 List.of()))
                 .isEmpty();
-        assertThat(plan.mail(MAIL, plan.wanted(BOTH, List.of()).getFirst(), WINE).content())
+        assertThat(plan.mail(MAIL, plan.wanted(BOTH, List.of()).getFirst(), List.of(SaleContents.shownAt(WINE, 70_000))).content())
                 .isEqualTo(
                         new NoticeMail.ReleaseReminder(
                                 RELEASE,
@@ -93,7 +93,7 @@ class ReminderPlanTest {
                                 null,
                                 false,
                                 false,
-                                true));
+                                true, List.of(), null, null));
     }
 
     @Test
@@ -110,7 +110,7 @@ class ReminderPlanTest {
     void a_tier_of_a_group_reminds_only_its_members() {
         var group = new UUID(5, 1);
         var member =
-                new Interested(KIM.id(), KIM.since(), Grade.STANDARD, Set.of(group), false, null);
+                new Interested(KIM.id(), KIM.since(), Grade.STANDARD, Set.of(group), false, null, null);
         var release = release(new Opening(null, group, NOON, false), forAll(minutes(60)));
 
         assertThat(toRemind(at(-10, release), List.of(member, VIP), List.of()))
@@ -119,7 +119,7 @@ class ReminderPlanTest {
 
     @Test
     void a_vip_who_asks_after_the_first_tier_has_opened_is_reminded_of_the_next() {
-        var latecomer = new Interested(VIP.id(), minutes(1), Grade.VIP, Set.of(), true, null);
+        var latecomer = new Interested(VIP.id(), minutes(1), Grade.VIP, Set.of(), true, null, null);
         var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
 
         assertThat(toRemind(at(2, release), List.of(latecomer), List.of())).isEmpty();
@@ -183,7 +183,7 @@ class ReminderPlanTest {
 
     private static Interested customer(int number, Grade grade) {
         return new Interested(
-                new CustomerId(new UUID(3, number)), Instant.EPOCH, grade, Set.of(), true, null);
+                new CustomerId(new UUID(3, number)), Instant.EPOCH, grade, Set.of(), true, null, null);
     }
 
     private static Written waiting(ReminderPlan plan, Interested customer) {
@@ -235,8 +235,8 @@ class ReminderPlanTest {
                 RELEASE,
                 true,
                 "Noon",
-                WINE.id(),
-                70_000L,
+                List.of(new SaleLookup.Item(WINE.id(), 70_000L)),
+                null,
                 List.of(openings),
                 minutes(600),
                 lottery,

@@ -51,7 +51,7 @@ class BulkMailsIT {
                     null,
                     false,
                     false,
-                    true);
+                    true, List.of(), null, null);
 
     private final MailDatabase database = MailDatabase.empty();
 

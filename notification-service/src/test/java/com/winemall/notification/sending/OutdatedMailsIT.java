@@ -33,7 +33,7 @@ class OutdatedMailsIT {
     private final Mail closed =
             mail("noon/queue/7", customer, new OfferMail.QueueClosed("Noon", false, null));
     private final Mail calledOff =
-            mail("noon/queue/0", customer, new OfferMail.SaleCalledOff("Noon", "Corked.", null));
+            mail("noon/queue/0", customer, new OfferMail.SaleCalledOff("Noon", "Corked.", null, false));
 
     @Test
     void a_place_that_is_reported_after_the_call_off_is_withdrawn() {

@@ -67,7 +67,7 @@ class AnnouncementMailsTest {
                             DUE.plusSeconds(3_600),
                             DUE.plusSeconds(7_200),
                             new AccountLimits(null, true),
-                            DUE.minusSeconds(300)),
+                            DUE.minusSeconds(300), null, null),
                     BAROLO);
 
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
@@ -138,7 +138,7 @@ class AnnouncementMailsTest {
         var allocation =
                 write(
                         announcement(
-                                new AnnouncedSale(SALE, false, DUE, null, DUE, null, null), BAROLO),
+                                new AnnouncedSale(SALE, false, DUE, null, DUE, null, null, null, null), BAROLO),
                         Language.KOREAN);
 
         assertThat(wines.text())
@@ -205,11 +205,11 @@ class AnnouncementMailsTest {
                                 new AccountLimits(DUE, true),
                                 false,
                                 true,
-                                true),
+                                true, List.of(), null, null),
                         Language.ENGLISH);
         var ofNotice =
                 write(
-                        new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, false),
+                        new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, false, List.of(), null, null),
                         Language.KOREAN);
 
         assertThat(requested.subject()).isEqualTo("[Test Cellar] New time: Barolo 2019");
@@ -238,6 +238,23 @@ class AnnouncementMailsTest {
 
         assertThat(email.text()).contains("A <great> year.\n\n");
         assertThat(email.html()).contains(PICTURE, "A &lt;great&gt; year.");
+    }
+
+    @Test
+    void the_mails_of_a_ballot_show_all_wines_and_do_not_ask_to_be_quick() {
+        var reminder = write(new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, true, List.of(CHABLIS), "Spring", DUE), Language.ENGLISH);
+        var announced = write(announcement(new AnnouncedSale(SALE, true, DUE, null, DUE, null, null, "Spring", DUE), BAROLO, CHABLIS), Language.ENGLISH);
+
+        assertThat(reminder.subject()).endsWith(": Spring");
+        assertThat(List.of(reminder.text(), announced.text()))
+                .allSatisfy(it -> assertThat(it).contains("Barolo", "Chablis", "enter until Thursday").doesNotContain("first come"));
+    }
+
+    @Test
+    void a_wine_that_is_called_off_alone_does_not_end_the_order() {
+        var email = write(new OfferMail.SaleCalledOff("Spring", "Corked.", BAROLO.title(), true), Language.ENGLISH);
+
+        assertThat(email.text()).contains("Barolo", "The other wines").doesNotContain("in full");
     }
 
     private static Announcement announcement(@Nullable AnnouncedSale sale, ShownWine... wines) {

@@ -855,7 +855,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_release_that_is_called_off_has_the_merchants_words() {
-        var facts = new OfferMail.SaleCalledOff("Noon", "The <pallet> fell.", null);
+        var facts = new OfferMail.SaleCalledOff("Noon", "The <pallet> fell.", null, false);
 
         var english = writer.write(claimed(facts, JANE));
 
@@ -936,7 +936,7 @@ class MustacheEmailWriterTest {
                         new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
                         new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, title, 3, price, null)), null, Instant.EPOCH, null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
-                        new OfferMail.SaleCalledOff("Spring", "Corked.", title));
+                        new OfferMail.SaleCalledOff("Spring", "Corked.", title, false));
         boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
@@ -1095,7 +1095,7 @@ class MustacheEmailWriterTest {
 
         var email =
                 writer.write(
-                        claimed(new OfferMail.SaleCalledOff("Red &\nWhite", message, null), JANE));
+                        claimed(new OfferMail.SaleCalledOff("Red &\nWhite", message, null, false), JANE));
 
         assertThat(email.subject()).endsWith("called off: Red & White");
         assertThat(email.text()).contains(".\n\n" + message + "\n\nAny place");

@@ -149,7 +149,7 @@ class ChangeReleaseIT {
                         "id",
                         "release",
                         "name",
-                        "productId",
+                        "items",
                         "endsAt",
                         "lottery",
                         "boughtBefore",

@@ -35,7 +35,15 @@ final class SalePlanJson {
 
     /// Uses this product unless another one is set.
     SalePlanJson or(ProductId product) {
-        return body.has("productId") ? this : product(product);
+        return body.has("productId") || body.has("items") ? this : product(product);
+    }
+
+    /// Adds ten units of a wine, in place of the single product.
+    SalePlanJson item(ProductId product, long price) {
+        body.remove("quantity");
+        body.remove("price");
+        body.withArrayProperty("items").addObject().put("productId", product.toString()).put("quantity", 10).put("price", price);
+        return this;
     }
 
     SalePlanJson quantity(int quantity) {

@@ -85,4 +85,9 @@ public record Offer(List<Sale> items) {
         var last = calledOffLast();
         return last.isEmpty() ? null : last.getFirst().cancellationMessage();
     }
+
+    /// Returns whether this is what remains of a wine that was taken out of a planned offer.
+    public boolean isRemovedItem() {
+        return first().item().position() > 0;
+    }
 }

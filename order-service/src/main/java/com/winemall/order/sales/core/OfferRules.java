@@ -66,8 +66,9 @@ public record OfferRules(LockedOffer offer) {
             arranged.add(sale);
         }
         for (var removed : offer.keepOnly(arranged)) {
-            // It becomes a deleted offer of its own, whose timer returns its units.
-            removed.item = new Sale.Item(removed.id, 0);
+            // It becomes a deleted offer of its own, whose timer returns its units. Its position
+            // tells that it was never an offer to the outside.
+            removed.item = new Sale.Item(removed.id, removed.item.position());
             var refusal = removed.cancelling().delete(staff);
             if (refusal.isPresent()) {
                 return refusal;

@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import com.winemall.order.sales.core.Offer;
+import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Tells notification-service what reminders, announcements and webhooks say about a sale (ADR 67).
@@ -39,30 +41,35 @@ class SaleLookupController implements SaleLookupApi {
 
     @Override
     public List<SaleLookup> currentReleases() {
-        return lookups(sales.currentReleases());
+        return lookups(sales.offersOf(sales.currentReleases()));
     }
 
     @Override
     public SaleLookup one(UUID id) {
-        return lookups(List.of(known.get(id))).getFirst();
+        return lookups(List.of(known.offer(id))).getFirst();
     }
 
     @Override
     public List<SaleProgress> recent() {
         var now = clock.instant();
-        var recent = sales.lastingBeyond(now.minus(Duration.ofDays(30)));
-        var soldOut = soldOut(recent.stream().filter(it -> !it.isOver(now)).toList());
-        return recent.stream()
-                .map(it ->
-                        new SaleProgress(
-                                it.id().value(),
-                                it.isRelease(),
-                                it.plan().productId().value(),
-                                stage(it, soldOut.contains(it.id()), now),
-                                it.plan().quantity(),
-                                it.opensAt(),
-                                it.plan().endsAt()))
-                .toList();
+        var recent = sales.offersOf(sales.lastingBeyond(now.minus(Duration.ofDays(30))));
+        var soldOut = soldOut(recent);
+        return recent.stream().filter(it -> !it.isRemovedItem()).map(it -> progress(it, soldOut, now)).toList();
+    }
+
+    /// The offer has the stage of the item that is most open.
+    private static SaleProgress progress(Offer offer, List<SaleId> soldOut, Instant now) {
+        var items =
+                offer.items().stream()
+                        .map(it -> new ItemProgress(it.plan().productId().value(), it.plan().quantity(), stage(it, soldOut.contains(it.id()), now)))
+                        .toList();
+        var stage =
+                Stream.of(Stage.OPEN, Stage.SOLD_OUT, Stage.SCHEDULED, Stage.ENDED)
+                        .filter(wanted -> items.stream().anyMatch(it -> it.stage() == wanted))
+                        .findFirst()
+                        .orElse(Stage.CANCELED);
+        var first = offer.first();
+        return new SaleProgress(offer.id().value(), !first.isAllocation(), first.plan().productId().value(), stage, first.plan().quantity(), first.opensAt(), first.plan().endsAt(), items);
     }
 
     private static Stage stage(Sale sale, boolean soldOut, Instant now) {
@@ -73,7 +80,7 @@ class SaleLookupController implements SaleLookupApi {
             return Stage.ENDED;
         }
         boolean isOpen =
-                sale.isRelease()
+                !sale.isAllocation()
                         ? sale.status() == SaleStatus.OPEN && !now.isBefore(sale.opensAt())
                         : sale.offersShares(now);
         if (!isOpen) {
@@ -82,42 +89,47 @@ class SaleLookupController implements SaleLookupApi {
         return soldOut ? Stage.SOLD_OUT : Stage.OPEN;
     }
 
-    private List<SaleLookup> lookups(List<Sale> wanted) {
+    private List<SaleLookup> lookups(List<Offer> wanted) {
         var soldOut = soldOut(wanted);
-        return wanted.stream().map(sale -> lookup(sale, soldOut.contains(sale.id()))).toList();
+        return wanted.stream().map(offer -> lookup(offer, soldOut)).toList();
     }
 
     /// Reads all pools at once. If Redis does not answer, the caller waits for only one timeout,
     /// and the counts come from PostgreSQL.
-    private List<SaleId> soldOut(List<Sale> wanted) {
-        return views.of(wanted.stream().filter(this::offersAllUnits).toList()).stream()
+    private List<SaleId> soldOut(List<Offer> wanted) {
+        return views.of(wanted.stream().flatMap(it -> it.items().stream()).filter(this::offersAllUnits).toList()).stream()
                 .filter(view -> view.status() == SaleView.Status.SOLD_OUT)
                 .map(SaleView::id)
                 .toList();
     }
 
-    private SaleLookup lookup(Sale sale, boolean soldOut) {
+    private SaleLookup lookup(Offer offer, List<SaleId> soldOut) {
+        var now = clock.instant();
+        var running = offer.items().stream().filter(it -> !it.isOver(now)).toList();
+        var shown = running.isEmpty() ? offer.items() : running;
+        var sale = shown.stream().filter(it -> it.missing() == 0).findFirst().orElse(shown.getFirst());
+        var ballot = sale.plan().ballot();
         var plan = sale.plan();
         var safeguards = plan.safeguards();
         return new SaleLookup(
-                sale.id(),
-                sale.isRelease(),
+                offer.id(),
+                !sale.isAllocation(),
                 plan.name(),
-                plan.productId(),
-                plan.price(),
+                shown.stream().map(it -> new SaleLookup.Item(it.plan().productId(), it.plan().price())).toList(),
+                ballot == null ? null : ballot.entriesUntil(),
                 openings(sale),
                 plan.endsAt(),
                 safeguards.lottery(),
                 safeguards.confirmedBefore(),
                 safeguards.boughtBefore() != null,
-                sale.isOver(clock.instant()),
-                soldOut,
-                sale.cancellationMessage());
+                running.isEmpty(),
+                ballot == null ? shown.stream().map(Sale::id).allMatch(soldOut::contains) : !now.isBefore(ballot.entriesUntil()),
+                offer.cancellationMessage());
     }
 
     private boolean offersAllUnits(Sale sale) {
         var now = clock.instant();
-        return sale.isRelease() && !now.isBefore(sale.opensAt()) && sale.waves().keptAt(now) == 0;
+        return sale.isRelease() && !sale.isOver(now) && !now.isBefore(sale.opensAt()) && sale.waves().keptAt(now) == 0;
     }
 
     /// The first tier opens with the release, which an operator may have opened earlier than

@@ -10,22 +10,25 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A release or an allocation, as order-service describes it.
+/// An offer, as order-service describes it.
 ///
-/// @param price of one unit in minor units; absent for the wine's list price
+/// @param release false for an allocation, and true also for a ballot
+/// @param items without the wines that were called off while the others stayed
+/// @param entriesUntil absent unless it is a ballot
 /// @param openings the earliest first; the last one is for all customers
 /// @param lottery how long before an opening the lottery takes entries
 /// @param confirmedBefore if present, the release admits accounts that were confirmed before then
 /// @param boughtBefore if true, the release admits customers who have bought before
 /// @param over true if it has ended, was closed or was called off
-/// @param soldOut true if a release has no free unit, and keeps none for a later tier
+/// @param soldOut true if a release has no free unit, and keeps none for a later tier, or
+///   if a ballot takes no more entries
 /// @param calledOff the merchant's message, if the sale was cancelled
 public record SaleLookup(
         SaleId id,
         boolean release,
         String name,
-        ProductId productId,
-        @Nullable Long price,
+        List<Item> items,
+        @Nullable Instant entriesUntil,
         List<Opening> openings,
         Instant endsAt,
         Duration lottery,
@@ -36,7 +39,15 @@ public record SaleLookup(
         @Nullable String calledOff) {
 
     public SaleLookup {
+        items = List.copyOf(items);
         openings = List.copyOf(openings);
+    }
+
+    /// @param price of one unit in minor units; absent for the wine's list price
+    public record Item(ProductId productId, @Nullable Long price) {}
+
+    public List<ProductId> wines() {
+        return items.stream().map(Item::productId).toList();
     }
 
     public Instant firstOpening() {

@@ -11,7 +11,7 @@ import org.springframework.web.service.annotation.GetExchange;
 @ReadTimeout(seconds = 2)
 public interface SaleLookupApi {
 
-    /// Returns the releases that are planned or open.
+    /// Returns the releases and ballots that are planned or open.
     @GetExchange("/lookups/releases")
     List<SaleLookup> currentReleases();
 
@@ -24,6 +24,7 @@ public interface SaleLookupApi {
     List<SaleProgress> recent();
 
     /// @param release false for an allocation
+    /// @param productId of the first item, like `quantity`
     record SaleProgress(
             UUID saleId,
             boolean release,
@@ -31,7 +32,10 @@ public interface SaleLookupApi {
             Stage stage,
             int quantity,
             Instant opensAt,
-            Instant endsAt) {}
+            Instant endsAt,
+            List<ItemProgress> items) {}
+
+    record ItemProgress(UUID productId, int quantity, Stage stage) {}
 
     enum Stage {
         SCHEDULED,

@@ -1,0 +1,194 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
+import com.winemall.order.Shop;
+import com.winemall.test.TestTopic;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Sale events with several wines.
+@OrderServiceTest
+@Tag("slow")
+class OfferIT {
+
+    private static final long PRICE = 9_000;
+
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+    private final JdbcClient jdbc;
+    private final ProductId red = new ProductId(UUID.randomUUID());
+    private final ProductId white = new ProductId(UUID.randomUUID());
+    private final ProductId sweet = new ProductId(UUID.randomUUID());
+
+    OfferIT(@LocalServerPort int port, JdbcClient jdbc) {
+        this.jdbc = jdbc;
+        shop = new Shop(port);
+        merchant = new Merchant(shop.admin, jdbc);
+        Stream.of(red, white, sweet).forEach(it -> merchant.warehouse.has(it, 100));
+    }
+
+    @Test
+    void one_click_buys_three_wines_of_which_one_is_called_off_and_then_the_rest() {
+        try (var notices = TestTopic.open(Topics.ORDER_QUEUES)) {
+            var event = merchant.opened(offerOf(red, white, sweet));
+            var order = shop.pay(ordered(event, shop.customer, red, white, sweet));
+            var ofRed = ordered(event, shop.newCustomer(), red);
+            var wish = "/api/events/" + event + "/wishes/me";
+            shop.customer.put(wish + "?productId=" + white, "{\"quantity\":3}").expect(200);
+            assertThat(shop.customer.get(wish + "?productId=" + white).number("quantity")).isEqualTo(3);
+            assertThat(shop.customer.get(wish).number("quantity")).isZero();
+            assertThat(each(merchant.view(event), "remaining")).containsExactly("6", "8", "8");
+
+            var one = calledOff(event, "?productId=" + red);
+
+            assertThat(one.number("cancelled")).isEqualTo(2);
+            assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(2 * PRICE);
+            shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
+            shop.admin.awaitStatus(order, "PREPARING");
+            shop.admin.awaitStatus(ofRed, "CANCELLED");
+            var end = Instant.now().plusSeconds(9_000).truncatedTo(ChronoUnit.SECONDS);
+            var rest = merchant.endAt(event, end).expect(200);
+            assertThat(rest.time("endsAt")).isEqualTo(end);
+            assertThat(rest.text("status")).isEqualTo("OPEN");
+            assertThat(rest.has("calledOff")).isFalse();
+            assertThat(each(rest, "status")).containsExactly("CLOSED", "OPEN", "OPEN");
+            ordered(event, shop.newCustomer(), sweet);
+
+            var all = calledOff(event, "");
+
+            assertThat(all.number("cancelled")).isEqualTo(3);
+            assertThat(all.number("told")).isEqualTo(2);
+            assertThat(merchant.view(event).text("calledOff")).isEqualTo("Corked.");
+            assertThat(notices.await(4, it -> it instanceof SaleCalledOff && it.saleId().equals(event)))
+                    .extracting(QueueEvent::ticket)
+                    .containsExactlyInAnyOrder(1L, 1L, 0L, 0L);
+        }
+    }
+
+    @Test
+    void a_change_that_one_wine_refuses_changes_none() {
+        var event = merchant.opened(offerOf(red, white));
+        ordered(event, shop.customer, white);
+
+        merchant.change(event, items(1, red, white)).assertProblem(409, "UNITS_PROMISED");
+        merchant.change(event, items(10, red)).assertProblem(409, "WRONG_STATUS");
+
+        assertThat(each(merchant.view(event), "remaining")).containsExactly("10", "8");
+        assertThat(each(merchant.change(event, items(12, red, white)), "quantity")).containsExactly("12", "12");
+        var broken = shop.admin.post("/api/events/" + event + "/write-offs?productId=" + white, "{\"quantity\":3,\"reason\":\"Dropped\"}");
+        assertThat(each(broken, "remaining")).containsExactly("12", "7");
+    }
+
+    @Test
+    void a_wine_that_lacks_bottles_joins_the_open_ones_when_it_has_them() {
+        merchant.warehouse.has(red, 4);
+        var event = merchant.opened(offerOf(red, white));
+        assertThat(each(merchant.view(event), "status")).containsExactly("SCHEDULED", "OPEN");
+        ordered(event, shop.customer, white);
+
+        merchant.warehouse.receives(event, 6);
+
+        await().until(() -> merchant.view(event).text("/items/0/status").equals("OPEN"));
+        ordered(event, shop.newCustomer(), red, white);
+    }
+
+    @Test
+    void planned_wines_can_be_replaced_and_a_removed_one_returns_its_units() {
+        var event = merchant.created(offerOf(red, white));
+        var removed = itemOf(event, white);
+        merchant.view(removed).expect(404);
+        merchant.command(removed, "close").expect(404);
+        assertThat(shop.visitor.get("/api/events").content()).contains(event.toString()).doesNotContain(removed.toString());
+        assertThat(merchant.change(event, items(5, red, red)).invalidField()).isEqualTo("items");
+
+        merchant.change(event, items(5, red, sweet)).expect(200);
+        var path = "/api/events/" + event + "?productId=";
+        var changed = shop.admin.patch(path + sweet, "{\"quantity\":7,\"minimumBottles\":3}");
+
+        assertThat(each(changed, "productId")).containsExactly(red.toString(), sweet.toString());
+        assertThat(each(changed, "quantity")).containsExactly("5", "7");
+        assertThat(changed.number("minimumBottles")).isEqualTo(3);
+        shop.admin.patch(path + white, "{\"quantity\":7}").expect(404);
+        merchant.awaitStored(removed, "CLOSED");
+        merchant.delete(event).expect(204);
+        merchant.awaitStored(itemOf(event, sweet), "CLOSED");
+    }
+
+    @Test
+    void the_rest_of_an_allocation_goes_to_the_item_of_its_wine() {
+        var release = merchant.created(offerOf(red, white));
+        var allocation = merchant.created(plan().product(white).allocation());
+        var chosen = shop.admin.put("/api/allocations/" + allocation + "/leftover", "{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
+        assertThat(chosen.expect(200).text("/leftover/releaseId")).isEqualTo(release.toString());
+        merchant.change(release, items(10, red)).assertProblem(409, "EVENT_IS_HEIR");
+        merchant.warehouse.passesOn(10, 20);
+
+        merchant.command(allocation, "close").expect(200);
+
+        await().untilAsserted(() -> assertThat(each(merchant.view(release), "quantity")).containsExactly("10", "20"));
+        assertThat(merchant.warehouse.transferOf(allocation)).isEqualTo(itemOf(release, white));
+    }
+
+    private static SalePlanJson offerOf(ProductId... wines) {
+        var plan = plan().perCustomer(2);
+        Stream.of(wines).forEach(it -> plan.item(it, PRICE));
+        return plan;
+    }
+
+    /// Orders two bottles of each wine with one click, and lets the saga accept the order.
+    private OrderId ordered(SaleId event, Client customer, ProductId... wines) {
+        var order = customer.post("/api/events/" + event + "/entries", items(2, wines)).expect(201).orderId();
+        assertThat(shop.saga.await(order, OrderPlaced.class).lines()).extracting("productId").containsExactly((Object[]) wines);
+        var lines = Stream.of(wines).map(it -> new PricedLine(it, LocalizedText.of("Wine"), PRICE, 2)).toList();
+        shop.saga.send(Saga.completed(order, lines, 0, 0, Shop.WINDOW));
+        customer.awaitStatus(order, "NOTPAYED");
+        return order;
+    }
+
+    private Answer calledOff(SaleId event, String query) {
+        var path = "/api/events/" + event + "/cancellation" + query;
+        shop.admin.post(path, "{\"message\":\"Corked.\"}").expect(200);
+        return await().until(() -> shop.admin.get(path), it -> it.at("finished").asBoolean());
+    }
+
+    private static String items(int quantity, ProductId... wines) {
+        return Stream.of(wines)
+                .map(it -> "{\"productId\":\"%s\",\"quantity\":%d}".formatted(it, quantity))
+                .collect(Collectors.joining(",", "{\"items\":[", "]}"));
+    }
+
+    private static List<String> each(Answer event, String field) {
+        return event.expect(200).at("items").valueStream().map(it -> it.path(field).asString()).toList();
+    }
+
+    private SaleId itemOf(SaleId event, ProductId wine) {
+        return new SaleId(jdbc.sql("select id from sale where offer_id = ? and product_id = ?").params(event.value(), wine.value()).query(UUID.class).single());
+    }
+}
