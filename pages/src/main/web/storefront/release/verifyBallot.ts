@@ -13,6 +13,10 @@ export const QUICKNET = {
   period: 3,
 };
 
+/** The order of the field of BLS12-381. */
+const FIELD =
+  0x1a0111ea397fe69a4b1ba7b6434bacd764774b84f38512bf6730d2a0f6b0f6241eabfffeb153ffffb9feffffffffaaabn;
+
 /** So many hashes are computed at once. The browser handles input and paints between two batches. */
 const BATCH = 2000;
 
@@ -227,6 +231,7 @@ async function seedOf(end: ResultEnd, { ballot, lotteryHash, seen }: Evidence) {
 async function isRound(signed: Signed, { publicKey, scheme, round }: Api["Round"]) {
   // The scores hash the randomness as text, so a round must have only one spelling.
   if (!/^[0-9a-f]{64}:[0-9a-f]{96}$/.test(`${signed.randomness}:${signed.signature}`)) return false;
+  if (BigInt.asUintN(381, BigInt(`0x${signed.signature}`)) >= FIELD) return false;
   const { fetchBeacon } = await import("../../../../../vendor/drand-client/index.mjs");
   // drand-client verifies only what it fetches, so it gets a client that returns the given round.
   const client = {

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import java.sql.SQLException;
+import com.winemall.local.demo.BallotDemo;
+import com.winemall.local.demo.BallotVerifier;
+import com.winemall.local.parts.Part;
 import picocli.CommandLine.Spec;
 
 /// Customers order a wine until it is sold out; then the result is checked.
@@ -215,10 +219,36 @@ public final class DemoCommand implements Callable<Integer> {
         return verdict(new CounterDemo(context.mall(), context.adminToken(), crash, out()).run());
     }
 
+    @Command(
+            description =
+                    "300 customers enter a ballot of three wines. Redis is emptied, the beacon is"
+                            + " down at first, and order-service is killed during the draw. The"
+                            + " orders are those that the verifier computes. Needs Node.js.")
+    int ballot() throws InterruptedException, IOException, SQLException {
+        if (!BallotVerifier.canRun()) {
+            throw new Failure("The verifier of ballots needs Node.js 20 or newer. Install it first.");
+        }
+        var context = Context.current();
+        var instances = context.parts().instances("order-service");
+        return verdict(
+                new BallotDemo(
+                                context.mall(),
+                                context.adminToken(),
+                                new BallotVerifier(context.home().project()),
+                                () -> instances.forEach(Part::kill),
+                                () -> instances.forEach(it -> restart(context, it)),
+                                out())
+                        .run());
+    }
+
     /// Kills a service, and returns when it runs again.
     private void crash(Context context, String service) {
         var part = context.part(service);
         part.kill();
+        restart(context, part);
+    }
+
+    private void restart(Context context, Part part) {
         part.start();
         new Starting(context.home(), out()).start(context.sameProcess(part));
     }

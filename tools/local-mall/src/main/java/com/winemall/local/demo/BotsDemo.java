@@ -226,14 +226,6 @@ public final class BotsDemo extends Demo {
         return counts;
     }
 
-    /// @return whether the Redis of the local mall has confirmed it
-    private static boolean emptyRedis() throws IOException {
-        try (var redis = new Socket(InetAddress.getLoopbackAddress(), Parts.REDIS_PORT)) {
-            redis.getOutputStream().write("FLUSHALL\r\n".getBytes(StandardCharsets.US_ASCII));
-            return redis.getInputStream().read() == '+';
-        }
-    }
-
     private static boolean canConnectFrom(InetAddress address) throws IOException {
         try (var socket = new Socket()) {
             socket.bind(new InetSocketAddress(address, 0));

@@ -20,6 +20,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import com.winemall.local.parts.Parts;
 import tools.jackson.databind.JsonNode;
 
 /// Prints its steps, waits for their results, and ends with a table of expected and actual values.
@@ -195,6 +200,16 @@ abstract class Demo {
                 answer ->
                         answer.status() == 200
                                 && !Set.of("PENDING", "PAYING").contains(statusOf(answer)));
+    }
+
+    /// Deletes all keys.
+    ///
+    /// @return whether the Redis of the local mall has confirmed it
+    static boolean emptyRedis() throws IOException {
+        try (var redis = new Socket(InetAddress.getLoopbackAddress(), Parts.REDIS_PORT)) {
+            redis.getOutputStream().write("FLUSHALL\r\n".getBytes(StandardCharsets.US_ASCII));
+            return redis.getInputStream().read() == '+';
+        }
     }
 
     static String statusOf(Answer order) {

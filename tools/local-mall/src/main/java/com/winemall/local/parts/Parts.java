@@ -34,6 +34,7 @@ public final class Parts {
     private static final String ALL_IN_ONE = "all-in-one";
 
     public static final int GATEWAY_METRICS_PORT = MallService.gatewayMetricsPort(1);
+    public static final int POSTGRES_PORT = PostgresPart.PORT;
     public static final int REDIS_PORT = 16379;
     private static final int KAFKA_PORT = 19092;
     private static final int KAFKA_CONTROLLER_PORT = 19093;

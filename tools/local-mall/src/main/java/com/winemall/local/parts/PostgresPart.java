@@ -17,7 +17,7 @@ final class PostgresPart implements Part {
 
     /// Linux gives the ports from 32768 on to outgoing connections, so none of them is sure to be
     /// free.
-    private static final int PORT = 15432;
+    static final int PORT = 15432;
 
     private static final List<String> DATABASES =
             List.of("users", "products", "orders", "coupons", "orchestrator", "notifications");

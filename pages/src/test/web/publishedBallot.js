@@ -1,0 +1,116 @@
+/** Makes the files of a ballot, as an honest shop or a dishonest one would publish them. */
+import { createHash, generateKeyPairSync, sign } from "node:crypto";
+import { QUICKNET } from "../../main/web/storefront/release/verifyBallot";
+
+export const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
+
+const roundOf = (chain, round, signature) => ({
+  named: { ...chain, round },
+  signed: { round, signature, randomness: sha256(Buffer.from(signature, "hex")) },
+});
+
+/** drand has published this round. */
+export const REAL = roundOf(
+  QUICKNET,
+  1000,
+  "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39",
+);
+
+/** The local mall's simulator has signed this round. */
+export const SIMULATED = roundOf(
+  {
+    ...QUICKNET,
+    chainHash: "7f0cd9617fb6f96a6ae4a31be9423b6745eaf151a5de1df2d72b76b323efd237",
+    publicKey:
+      "91a8b727f3a9fdeb9f8bc45d2df8a79a4d67d3a4d38571a0c5a6ca1f1a637eacc4b7930848c4d83396f953bfec70aa0305da02a18882dd450d698b58d3250cd687b014720098fae294396546c5e5f5c0e62c47a6937661ae1e512ae2743d96a5",
+  },
+  777,
+  "8f93f86a57568aac12e0e42eaeec846474dcffc0afd538a180096c70a4845925243408d59b7a0b9b94f578fce5a6e306",
+);
+
+const pool = "ballot";
+const lotteryHash = sha256("secret");
+const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+
+export const keys = [{ ...publicKey.export({ format: "jwk" }), kid: "shop" }];
+
+function receiptOf(claims) {
+  const text = [{ kid: "shop" }, claims]
+    .map((it) => Buffer.from(JSON.stringify(it)).toString("base64url"))
+    .join(".");
+  const signature = sign("sha256", Buffer.from(text), {
+    key: privateKey,
+    dsaEncoding: "ieee-p1363",
+  });
+  return `${text}.${signature.toString("base64url")}`;
+}
+
+function chained(rows) {
+  let hash = sha256(pool);
+  const lines = rows.map((row) => {
+    const line = JSON.stringify({ ...row, previous: hash });
+    hash = sha256(line);
+    return `${line}\n`;
+  });
+  return { text: lines.join(""), hash };
+}
+
+/**
+ * Five customers get their roles in the order of their scores for three bottles of red wine. The
+ * first is excluded, the second wins two, the third refuses a single bottle, and the fourth takes
+ * it. One win is the limit, so only the fifth gets white wine. The receipt is that of the fourth.
+ */
+export function publish({
+  round = REAL,
+  secret = "secret",
+  changeLots = (lots) => lots,
+  changeWins = (wins) => wins,
+  listEnd = {},
+  terms = {},
+  claims = {},
+} = {}) {
+  const personOf = (customer) => sha256(`${pool}:${customer}`);
+  const score = (wine, person) =>
+    sha256(`${secret}:${round.signed?.randomness ?? ""}:${wine}:${person}`);
+  const by = (key) => (a, b) => (key(a) < key(b) ? -1 : 1);
+  const customers = ["a", "b", "c", "d", "e"].sort(by((it) => score("red", personOf(it))));
+  const persons = customers.map(personOf);
+  const lots = changeLots(
+    [
+      { units: [1, 1], acceptsFewer: true, state: "EXCLUDED" },
+      { units: [2, 1], acceptsFewer: false, state: "ENTERED" },
+      { units: [2, 0], acceptsFewer: false, state: "ENTERED" },
+      { units: [2, 0], acceptsFewer: true, state: "ENTERED" },
+      { units: [1, 1], acceptsFewer: true, state: "ENTERED" },
+    ].map((it, index) => ({ person: persons[index], ...it })),
+  ).sort(by((it) => it.person));
+  const placeOfFifth = score("white", persons[4]) < score("white", persons[1]) ? 1 : 2;
+  const wins = changeWins([
+    { productId: "red", place: 1, person: persons[1], units: 2 },
+    { productId: "red", place: 3, person: persons[3], units: 1 },
+    { productId: "white", place: placeOfFifth, person: persons[4], units: 1 },
+  ]);
+
+  const { named, signed } = round;
+  const drawAt = new Date(
+    (QUICKNET.genesisTime + ((named?.round ?? 1) - 1) * 3) * 1000,
+  ).toISOString();
+  const closedAt = "2023-08-23T15:00:00Z";
+  const items = [
+    { productId: "red", quantity: 3 },
+    { productId: "white", quantity: 2 },
+  ];
+  const beacon = named && { chainHash: named.chainHash, round: named.round };
+  const end = { pool, lots: lots.length, lotteryHash, items, winsMax: 1, beacon, closedAt };
+  const { text: list, hash: listHash } = chained([...lots, { ...end, ...listEnd }]);
+  const revealed = { lotteryHash, lotterySecret: secret, beacon: signed };
+  const progress = { stage: "DRAWN", entries: lots.length, listHash, listClosedAt: closedAt };
+  const ballot = { drawAt, winsMax: 1, beacon: named, ...progress, ...terms };
+  const lot = { sub: customers[3], items: [2, 0], acceptsFewer: true };
+  return {
+    event: { id: pool, lotteryHash, items, ballot },
+    list,
+    result: chained([...wins, { pool, wins: wins.length, listHash, ...revealed }]).text,
+    receipt: receiptOf({ pool, drawAt: ballot.drawAt, lotteryHash, ...lot, ...claims }),
+  };
+}

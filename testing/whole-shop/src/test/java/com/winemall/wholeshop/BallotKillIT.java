@@ -1,0 +1,39 @@
+package com.winemall.wholeshop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.winemall.local.demo.BallotDemo;
+import com.winemall.local.demo.BallotVerifier;
+import com.winemall.local.parts.Part;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Runs `./mall demo ballot`.
+@Tag("nightly")
+class BallotKillIT {
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    @Test
+    void a_draw_that_is_killed_ends_with_the_orders_that_the_verifier_computes() throws Exception {
+        assumeTrue(BallotVerifier.canRun(), "Install Node.js to run the verifier");
+        var instances = MALL.parts().instances("order-service");
+        var report = new StringWriter();
+
+        boolean allHold =
+                new BallotDemo(
+                                MALL.client(),
+                                MALL.admin(),
+                                new BallotVerifier(MALL.home().project()),
+                                () -> instances.forEach(Part::kill),
+                                () -> MALL.starting().start(instances),
+                                new PrintWriter(report))
+                        .run();
+
+        assertThat(allHold).as("%s", report).isTrue();
+    }
+}

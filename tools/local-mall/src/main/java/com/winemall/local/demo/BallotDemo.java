@@ -1,0 +1,339 @@
+package com.winemall.local.demo;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.Offers;
+import com.winemall.local.demo.BallotVerifier.Place;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.function.BooleanSupplier;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
+
+/// A ballot of three wines loses Redis, its beacon and order-service, and still ends with the
+/// orders that the published verifier computes.
+public final class BallotDemo extends Demo {
+
+    private static final int CUSTOMERS = 300;
+    private static final int CHANGES = 30;
+    private static final int WITHDRAWALS = 20;
+    private static final int WINS_MAX = 2;
+    private static final int AT_ONCE = 16;
+
+    /// A customer can ask for one bottle of the first wine, two of the second and three of the third.
+    private static final List<Integer> BOTTLES = List.of(6, 11, 19);
+
+    private static final Duration TIME_TO_ENTER = Duration.ofSeconds(30);
+    private static final Duration UNTIL_DRAW = Duration.ofSeconds(4);
+    private static final Duration OUTAGE = Duration.ofSeconds(6);
+    private static final Duration TIME_TO_PAY = Duration.ofSeconds(40);
+
+    private final MallClient beacon = new MallClient(Addresses.BEACON);
+    private final BallotVerifier verifier;
+    private final Runnable kill;
+    private final Runnable restart;
+
+    /// The customers who have not withdrawn, by their names in the published files.
+    private final Map<String, Customer> entrants = new HashMap<>();
+
+    private final Map<String, List<Integer>> lastEntries = new HashMap<>();
+    private List<String> wines = List.of();
+    private String id = "";
+    private List<Place> places = List.of();
+
+    /// @param kill kills all instances of order-service
+    /// @param restart returns when they run again
+    public BallotDemo(
+            MallClient mall,
+            String adminToken,
+            BallotVerifier verifier,
+            Runnable kill,
+            Runnable restart,
+            PrintWriter out) {
+        super(mall.patient(), adminToken, out);
+        this.verifier = verifier;
+        this.kill = kill;
+        this.restart = restart;
+    }
+
+    /// Runs the demonstration.
+    ///
+    /// @return whether all checks hold
+    public boolean run() throws InterruptedException, IOException, SQLException {
+        var customers = Customers.make(CUSTOMERS, admin);
+        JsonNode listed;
+        setBeaconDown(true);
+        try {
+            plan();
+            customersEnter(customers);
+            listed = theListCloses();
+            theDrawWaits(Instant.parse(listed.at("/ballot/drawAt").asString()));
+            theDrawIsKilled();
+        } finally {
+            setBeaconDown(false);
+        }
+        if (verifies(listed)) {
+            var winners = entrants.values().stream().filter(it -> !winsOf(it).isEmpty()).toList();
+            var sleeper =
+                    winners.stream()
+                            .filter(it -> winsOf(it).equals(Map.of(wines.getFirst(), 1)))
+                            .findAny()
+                            .orElseThrow();
+            compareOrders(winners);
+            winnersPay(winners, sleeper);
+            theOthersAreTold(winners);
+            theNextLotIsServed(sleeper);
+        }
+        return finish();
+    }
+
+    private void plan() throws InterruptedException {
+        step("A ballot offers three wines with %s bottles. A person can win %d of the wines.", BOTTLES, WINS_MAX);
+        var offers = new Offers(mall, admin);
+        wines = BOTTLES.stream().map(bottles -> offers.wine("Drawn", bottles)).toList();
+        var items =
+                IntStream.range(0, wines.size())
+                        .mapToObj(i -> Map.<String, Object>of("productId", wines.get(i), "quantity", BOTTLES.get(i), "perCustomer", i + 1))
+                        .toList();
+        var now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        var until = now.plus(TIME_TO_ENTER);
+        Map<String, Object> terms =
+                Map.of(
+                        "entriesUntil", until.toString(),
+                        "drawAt", until.plus(UNTIL_DRAW).toString(),
+                        "winsMax", WINS_MAX,
+                        "usesBeacon", true);
+        Map<String, Object> ballot =
+                Map.of(
+                        "kind", "BALLOT",
+                        "name", "Ballot " + now,
+                        "items", items,
+                        "startsAt", now.toString(),
+                        "endsAt", now.plus(Duration.ofHours(1)).toString(),
+                        "paymentWindow", TIME_TO_PAY.toString(),
+                        "ballot", terms);
+        id = mall.post("/api/events", admin, ballot).expect(201).body().get("id").asString();
+        await(
+                "all wines are open for entries",
+                () -> read(path()).path("items").valueStream().allMatch(it -> is(it, "status", "OPEN")));
+    }
+
+    private void customersEnter(List<Customer> customers) {
+        step("%d customers enter, %d change their entry, and %d withdraw.", CUSTOMERS, CHANGES, WITHDRAWALS);
+        atOnce(customers, it -> enter(it, customers.indexOf(it)));
+        atOnce(customers.subList(0, CHANGES), it -> enter(it, customers.indexOf(it) + 1));
+        int staying = CUSTOMERS - WITHDRAWALS;
+        atOnce(
+                customers.subList(staying, CUSTOMERS),
+                it -> mall.delete(path() + "/entries/me", it.accessToken()).expect(204));
+        for (int i = 0; i < staying; i++) {
+            entrants.put(personOf(customers.get(i)), customers.get(i));
+            lastEntries.put(personOf(customers.get(i)), unitsOf(i < CHANGES ? i + 1 : i));
+        }
+    }
+
+    /// Returns one of twelve different choices.
+    private static List<Integer> unitsOf(int choice) {
+        return List.of(1, choice % 3, choice % 4);
+    }
+
+    private MallClient.Answer enter(Customer customer, int choice) {
+        var units = unitsOf(choice);
+        var items =
+                IntStream.range(0, wines.size())
+                        .filter(i -> units.get(i) > 0)
+                        .mapToObj(i -> Map.<String, Object>of("productId", wines.get(i), "quantity", units.get(i)))
+                        .toList();
+        var entry = Map.of("items", items, "acceptsFewer", choice % 5 < 3);
+        return mall.post(path() + "/entries", customer.accessToken(), entry).expect(202);
+    }
+
+    /// Returns the event as an entrant can save it before the draw.
+    private JsonNode theListCloses() throws InterruptedException {
+        await("the list is published", TIME_TO_ENTER, () -> read(path()).path("ballot").has("listHash"));
+        Map<String, List<Integer>> lots = new HashMap<>();
+        for (var line : read(path() + "/lots").asString().lines().toList()) {
+            var lot = JsonMapper.shared().readTree(line);
+            if (lot.has("person")) {
+                lots.put(lot.get("person").asString(), lot.get("units").valueStream().map(JsonNode::asInt).toList());
+            }
+        }
+        check("lots in the list", CUSTOMERS - WITHDRAWALS, lots.size());
+        check("each lot is its customer's last entry", lots.equals(lastEntries));
+        return read(path());
+    }
+
+    private void theDrawWaits(Instant drawAt) throws InterruptedException, IOException {
+        step("Redis is emptied, and the beacon cannot be reached.");
+        check("Redis was emptied", emptyRedis());
+        await("the draw is overdue", () -> Instant.now().isAfter(drawAt.plus(OUTAGE)));
+        check("the ballot without its beacon", "AWAITING_BEACON", stage());
+        check("orders before the beacon's round", 0, orders().size());
+    }
+
+    private void theDrawIsKilled() throws InterruptedException, SQLException {
+        step("The beacon is back, and order-service is killed in the middle of the draw.");
+        try (var draw = new HeldDraw()) {
+            setBeaconDown(false);
+            await("the draw is storing its first winners", draw::isWaiting);
+            check("the kill hit the draw", draw.isWaiting());
+            kill.run();
+        }
+        restart.run();
+        await("the draw is finished", () -> stage().equals("DRAWN"));
+    }
+
+    private boolean verifies(JsonNode listed) throws IOException, InterruptedException {
+        step("The verifier repeats the draw, with the list's hash from before it.");
+        var verdict =
+                verifier.verify(
+                        listed.toString(),
+                        read(path() + "/lots").asString(),
+                        read(path() + "/admissions").asString());
+        out.print(verdict.words().indent(2));
+        check("the list, the beacon and the result verify", verdict.holds());
+        places = verdict.places();
+        return verdict.holds();
+    }
+
+    private void compareOrders(List<Customer> winners) {
+        var orders = orders();
+        check("orders", winners.size(), orders.size());
+        check(
+                "winners with one order, as the verifier computes it",
+                winners.size(),
+                winners.stream()
+                        .filter(winner ->
+                                orders.stream()
+                                        .filter(it -> is(it, "customerId", winner.id()))
+                                        .map(BallotDemo::linesOf)
+                                        .toList()
+                                        .equals(List.of(winsOf(winner))))
+                        .count());
+    }
+
+    private void winnersPay(List<Customer> winners, Customer sleeper) throws InterruptedException {
+        step("The %d winners read their mails, and all but one pay.", winners.size());
+        await("they are mailed", "winners mailed once", winners.size(), () -> mailed(winners, "ORDER_ACCEPTED").size());
+        var payers = winners.stream().filter(it -> !it.equals(sleeper)).toList();
+        check("orders paid", payers.size(), atOnce(payers, this::pay).stream().filter(it -> is(it, "status", "PREPARING")).count());
+    }
+
+    private void theOthersAreTold(List<Customer> winners) throws InterruptedException {
+        var others = entrants.values().stream().filter(it -> !winners.contains(it)).toList();
+        await("the others are mailed", "other entrants mailed once", others.size(), () -> mailed(others, "BALLOT_LOST").size());
+        var last = mailed(winners, "ORDER_ACCEPTED").stream().max(Comparator.naturalOrder()).orElse(Instant.MAX);
+        check(
+                "others mailed before the last winner",
+                0,
+                mailed(others, "BALLOT_LOST").stream().filter(last::isAfter).count());
+    }
+
+    private void theNextLotIsServed(Customer sleeper) throws InterruptedException {
+        var next =
+                places.stream()
+                        .filter(it -> it.wine().equals(wines.getFirst()) && it.units() == 0)
+                        .filter(it -> winsOf(customerAt(it)).size() < WINS_MAX)
+                        .findFirst()
+                        .orElseThrow();
+        step("One bottle is not paid for. By the verifier's places, it is due to place %d.", next.place());
+        var heir = customerAt(next);
+        var bottle = winsOf(sleeper);
+        BooleanSupplier isServed =
+                () -> orders().stream().anyMatch(it -> is(it, "customerId", heir.id()) && linesOf(it).equals(bottle));
+        await("that lot has an order", TIME_TO_PAY, isServed);
+        check("the next lot has bought the unpaid bottle", isServed.getAsBoolean() && is(pay(heir), "status", "PREPARING"));
+        mall.post(path() + "/close", admin, Map.of()).expect(200);
+        await("all bottles are sold", "bottles left", 0, () -> wines.stream().mapToLong(it -> stock(it, "onHand")).sum());
+    }
+
+    /// Pays the customer's newest order, and returns it.
+    private JsonNode pay(Customer customer) {
+        var order = get(path() + "/entries/me", customer.accessToken()).get("orderId").asString();
+        payByCard(customer, order);
+        return read("/api/orders/" + order);
+    }
+
+    /// Returns the times of sending, for those customers who have exactly one mail of this kind.
+    private List<Instant> mailed(List<Customer> customers, String kind) {
+        return atOnce(customers, it -> mailed(it, kind)).stream().flatMap(Optional::stream).toList();
+    }
+
+    private Optional<Instant> mailed(Customer customer, String kind) {
+        var mails =
+                read("/api/notifications?recipient=" + customer.email())
+                        .get("content")
+                        .valueStream()
+                        .filter(it -> is(it, "kind", kind))
+                        .toList();
+        return mails.size() == 1 && is(mails.getFirst(), "status", "SENT")
+                ? Optional.of(Instant.parse(mails.getFirst().get("sentAt").asString()))
+                : Optional.empty();
+    }
+
+    /// Returns the units of each wine that the verifier gives a customer.
+    private Map<String, Integer> winsOf(Customer customer) {
+        var person = personOf(customer);
+        return places.stream()
+                .filter(it -> it.units() > 0 && it.person().equals(person))
+                .collect(Collectors.toMap(Place::wine, Place::units));
+    }
+
+    private static Map<String, Integer> linesOf(JsonNode order) {
+        return order.get("lines")
+                .valueStream()
+                .collect(Collectors.toMap(it -> it.get("productId").asString(), it -> it.get("quantity").asInt()));
+    }
+
+    private List<JsonNode> orders() {
+        return read("/api/orders?scope=all&size=100&q=" + id).get("content").valueStream().toList();
+    }
+
+    private String personOf(Customer customer) {
+        return BallotVerifier.person(id, customer.id());
+    }
+
+    private Customer customerAt(Place place) {
+        return Objects.requireNonNull(entrants.get(place.person()));
+    }
+
+    private String stage() {
+        return read(path()).at("/ballot/stage").asString();
+    }
+
+    private String path() {
+        return "/api/events/" + id;
+    }
+
+    private JsonNode read(String path) {
+        return persist(() -> mall.get(path, admin)).expect(200).body();
+    }
+
+    private void setBeaconDown(boolean down) {
+        beacon.put("/behaviour", null, Map.of("down", down)).expect(200);
+    }
+
+    private static boolean is(JsonNode object, String field, String value) {
+        return object.path(field).asString("").equals(value);
+    }
+
+    private static <T> List<T> atOnce(List<Customer> customers, Function<Customer, T> action) {
+        return customers.stream().gather(Gatherers.mapConcurrent(AT_ONCE, action)).toList();
+    }
+}

@@ -1,0 +1,68 @@
+package com.winemall.local.demo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+
+/// Runs the published verifier of ballots.
+///
+/// @param project the root of the repository
+public record BallotVerifier(Path project) {
+
+    /// @param units that this place wins; 0 for none
+    record Place(String wine, int place, String person, int units) {}
+
+    /// @param places of all lots, by wine; empty unless the ballot verifies
+    record Verdict(boolean holds, String words, List<Place> places) {}
+
+    /// Returns whether Node.js is installed.
+    public static boolean canRun() throws InterruptedException {
+        try {
+            return new ProcessBuilder("node", "--version").start().waitFor() == 0;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// Returns the name of a customer in the published files.
+    static String person(String ballot, String customer) {
+        try {
+            var text = (ballot + ":" + customer).getBytes(UTF_8);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    Verdict verify(String event, String list, String result)
+            throws IOException, InterruptedException {
+        List<Path> files = new ArrayList<>();
+        try {
+            var command = new ArrayList<>(List.of("node", "docs/verify-ballot.mjs"));
+            for (var content : List.of(event, list, result)) {
+                files.add(Files.createTempFile("ballot", ".json"));
+                command.add(Files.writeString(files.getLast(), content).toString());
+            }
+            var process = new ProcessBuilder(command).directory(project.toFile()).start();
+            var places =
+                    new String(process.getInputStream().readAllBytes(), UTF_8)
+                            .lines()
+                            .map(line -> line.split(" ", -1))
+                            .map(it -> new Place(it[0], Integer.parseInt(it[1]), it[2], Integer.parseInt(it[3])))
+                            .toList();
+            var words = new String(process.getErrorStream().readAllBytes(), UTF_8);
+            return new Verdict(process.waitFor() == 0, words, places);
+        } finally {
+            for (var file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+}
