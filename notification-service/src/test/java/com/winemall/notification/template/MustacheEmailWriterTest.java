@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MustacheEmailWriterTest {
@@ -99,12 +100,30 @@ class MustacheEmailWriterTest {
         for (var offer :
                 List.of(
                         new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 2, price, 6)), null, Instant.EPOCH, null),
-                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(new ProductId(new UUID(0, 1)), null, 2, price, 6)), null, Instant.EPOCH))) {
+                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(WINE, null, 2, price, 6)), null, Instant.EPOCH))) {
             var english = writer.write(claimed(offer, JANE));
             assertThat(english.subject()).contains("2 cases of 6 bottles are");
             assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
             assertThat(writer.write(claimed(offer, HANEUL)).html())
                     .contains("6병들이 2묶음", "한 묶음에 600,000원");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, on request, at least 4 bottles", "ko, 신청 가능, 4병 이상", "fr, sur demande, au moins 4 bouteilles"})
+    void several_wines_are_a_table_under_the_name_of_the_offer(Language language, String onRequest, String minimum) {
+        var shares =
+                List.of(
+                        new OfferMail.Share(WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6),
+                        new OfferMail.Share(WINE, LocalizedText.of("Chablis"), 0, new Amount(29_000), null));
+        for (var offer :
+                List.of(
+                        new OfferMail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
+                        new OfferMail.AllocationReminder("Spring", shares, 4, Instant.EPOCH))) {
+            var email = writer.write(claimed(offer, recipient(language)));
+
+            assertThat(email.subject()).endsWith(": Spring");
+            assertThat(email.text()).containsSubsequence("Barolo", "600", "2", "Chablis", "29", onRequest, minimum, "/allocations");
         }
     }
 
@@ -336,7 +355,7 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 3, price, null)), null, end, null),
                         new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 0, price, null)), null, end, null),
-                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(new ProductId(new UUID(0, 1)), null, 3, price, null)), null, end));
+                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(WINE, null, 3, price, null)), null, end));
         var refusals =
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),

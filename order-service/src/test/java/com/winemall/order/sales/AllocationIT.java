@@ -54,6 +54,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.CopyRepair;
+import org.springframework.beans.factory.annotation.Qualifier;
+import java.util.Map;
+import java.util.Set;
+import com.winemall.contracts.ProductId;
 import tools.jackson.databind.JsonNode;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
@@ -145,6 +151,80 @@ class AllocationIT {
                 .isEqualTo(rest.text("orderId"));
         assertThat(merchant.view(id).number("remaining")).isEqualTo(2);
         assertThat(admin.get("/api/events?size=100").values("id")).doesNotContain(id.toString());
+    }
+
+    @Test
+    void two_wines_have_one_list_one_mail_and_one_order() {
+        var white = planTwoWines();
+        var row = "[{\"email\":\"%s\",\"quantities\":%s}]";
+        var tooMany = admin.put(event("/allocations"), row.formatted(lee.email(), "[1,5]"));
+        admin.put(event("/allocations"), row.formatted(lee.email(), "[1]")).expect(400);
+        list(lee, 1).expect(400);
+        assertThat(shares("quantity")).isEmpty();
+        csv("PUT", "", kim.email() + "\t2\t3\n" + lee.email() + "\t\t1").expect(200);
+        var offer = (AllocationOffered) notices.await(it -> it.customerId().equals(kim.id()));
+
+        var entry = "{\"items\":[{\"productId\":\"%s\",\"quantity\":%d},{\"productId\":\"%s\",\"quantity\":%d}]}";
+        var tooFew = as(kim).post(event("/entries"), entry.formatted(merchant.wine, 0, white, 2));
+        for (var invalid :
+                List.of(
+                        entry.formatted(white, 1, white, 2),
+                        entry.formatted(UUID.randomUUID(), 1, white, 2),
+                        entry.formatted(merchant.wine, 1, white, 4),
+                        entry.formatted(merchant.wine, 0, white, 0),
+                        "{\"items\":[{}]}",
+                        "{\"items\":[null]}")) {
+            as(kim).post(event("/entries"), invalid).expect(400);
+        }
+        var taken = as(kim).post(event("/entries"), entry.formatted(merchant.wine, 1, white, 2));
+        as(kim).put(event("/wishes/me?productId=" + white), "{\"quantity\":2}").expect(200);
+        var file = admin.with("Accept", "text/csv").get(event("/allocations")).content();
+
+        assertThat(tooMany.expect(409).text("productId")).isEqualTo(white.toString());
+        assertThat(offer.shares()).map(it -> it.quantity()).containsExactly(2, 3);
+        assertThat(tuple(tooFew.code(), tooFew.text("minimumBottles"))).isEqualTo(tuple("BELOW_MINIMUM", "3"));
+        assertThat(taken.expect(201).body()).isEqualTo(as(kim).get(event("/entries/me")).body());
+        assertThat(placed(kim).lines()).map(it -> it.productId()).containsExactly(merchant.wine, white);
+        assertThat(as(kim).get("/api/allocations/me").body()).hasSize(1);
+        assertThat(own(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
+        assertThat(own(kim).path("items").findValuesAsString("wished")).containsExactly("0", "2");
+        assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed")).containsExactly("2", "4");
+        assertThat(notices.messages()).filteredOn(it -> it.customerId().equals(kim.id())).hasSize(1);
+    }
+
+    @Test
+    void the_audit_expects_one_offer_for_two_wines_and_the_repair_sends_it(
+            @Autowired @Qualifier("dueOffers") AuditFacts due,
+            @Autowired @Qualifier("sendOffersAgain") CopyRepair repair) {
+        planTwoWines();
+        csv("PUT", "", kim.email() + " 2 3").expect(200);
+        var mail = "ALLOCATION_OFFERED " + kim.id();
+
+        var expected =
+                jdbc.sql("select unnest(items) from (" + due.query() + ") as due")
+                        .params(Map.of("after", new UUID(0, 0), "all", false, "ids", new String[] {id.toString()}, "limit", 9))
+                        .query(String.class)
+                        .list();
+        repair.action().accept(new CopyRepair.Gap(id.value(), Set.of(mail), 0, 0));
+
+        assertThat(expected).containsExactly(mail);
+        var again = notices.await(it -> it.saleId().equals(id) && it.ticket() == 2);
+        assertThat(((AllocationOffered) again).shares()).hasSize(2);
+    }
+
+    /// @return the second wine
+    private ProductId planTwoWines() {
+        var white = new ProductId(UUID.randomUUID());
+        warehouse.has(white, 4);
+        var body =
+                """
+                {"kind":"ALLOCATION","name":"Spring","minimumBottles":3,"startsAt":"%s","endsAt":"%s",
+                 "items":[{"productId":"%s","quantity":5},{"productId":"%s","quantity":4}]}
+                """
+                        .formatted(Instant.now(), Instant.now().plus(Duration.ofDays(7)), merchant.wine, white);
+        id = new SaleId(UUID.fromString(admin.post("/api/events", body).expect(201).text("id")));
+        awaitStatus("OPEN");
+        return white;
     }
 
     @Test

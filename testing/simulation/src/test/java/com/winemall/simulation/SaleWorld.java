@@ -541,7 +541,11 @@ final class SaleWorld {
     private static int quantityAfter(SimulatedItem item, int before, QueueEvent notice) {
         return switch (notice) {
             case QueueEvent.AllocationOffered offer -> offer.shares().stream().filter(it -> it.productId().equals(item.wine())).mapToInt(QueueEvent.OfferedShare::quantity).findAny().orElse(before);
-            case QueueEvent.AllocationWithdrawn _ -> 0;
+            // The list of a wine stays as it was when the wine was called off.
+            case QueueEvent.AllocationWithdrawn it -> {
+                var calledOff = item.current().cancellation();
+                yield calledOff != null && !it.at().isBefore(calledOff.requestedAt()) ? before : 0;
+            }
             default -> before;
         };
     }

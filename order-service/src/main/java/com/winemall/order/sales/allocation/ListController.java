@@ -66,7 +66,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import com.winemall.order.sales.core.NewList;
-import java.util.Comparator;
 import java.util.Collections;
 import java.util.stream.IntStream;
 import com.winemall.contracts.ProductId;
@@ -139,9 +138,8 @@ class ListController {
         // The list of a wine that was called off no longer follows the merchant's changes.
         var customers =
                 IntStream.range(0, lists.size())
-                        .filter(i -> i == shown || offer.items().get(i).cancellation() == null)
+                        .filter(i -> offer.items().get(i).cancellation() == null || offer.cancellationMessage() != null)
                         .boxed()
-                        .sorted(Comparator.comparing(i -> offer.items().get(i).cancellation() != null))
                         .flatMap(i -> lists.get(i).shares().stream())
                         .map(Share::customerId)
                         .distinct()

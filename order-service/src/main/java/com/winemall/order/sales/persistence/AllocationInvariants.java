@@ -78,7 +78,15 @@ class AllocationInvariants {
                                or sale_order.id = any(:ids::uuid[]))
                   and not exists (select from allocation_log
                                   where order_id = sale_order.id and allocation_id = sale_id
-                                    and customer_id = sale_order.customer_id)
+                                    and customer_id = sale_order.customer_id
+                                    and allocation_log.quantity >= sale_order.quantity)
+                union all
+                select order_id, order_id || ' has no line of ' || allocation_id
+                from allocation_log
+                where order_id is not null
+                  and (:all or allocation_id = any(:ids::uuid[]) or order_id = any(:ids::uuid[]))
+                  and not exists (select from sale_order
+                                  where sale_order.id = order_id and sale_id = allocation_id)
                 """);
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import com.winemall.spreadsheets.ImportField;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListFileTest {
@@ -85,6 +86,30 @@ class ListFileTest {
     void an_open_quote_is_refused() {
         assertThatThrownBy(() -> read("\"kim@example.com,3\nlee@example.com,1"))
                 .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void without_titles_the_wines_follow_the_address_and_an_empty_cell_is_none() {
+        assertThat(ofTwoWines("a@example.com\t1\t2\nb@example.com\t\t3\nc@example.com\t4\t\nd@example.com 5 6"))
+                .containsExactly(List.of(1, 2), List.of(0, 3), List.of(4, 0), List.of(5, 6));
+    }
+
+    @Test
+    void the_title_of_a_wine_finds_its_column() {
+        assertThat(ofTwoWines("Chablis,Email,Barolo\n1,a@example.com,2")).containsExactly(List.of(2, 1));
+    }
+
+    @Test
+    void no_number_is_guessed_if_there_are_too_few_or_too_many() {
+        for (var list : List.of("Email,Barolo\na@example.com,2", "Email,Red,White\na@example.com,1,2", "a@example.com,1,2,3", "a@example.com,1,x", "a@example.com 1")) {
+            assertThat(ofTwoWines(list)).as(list).containsExactly(List.of());
+        }
+    }
+
+    private static List<List<Integer>> ofTwoWines(String list) {
+        var file = new ListFile("two", List.of(ImportField.optional("quantity", "Barolo"), ImportField.optional("quantity2", "Chablis")));
+        return file.rows(Sheets.read(list.getBytes(UTF_8)), table -> ColumnMapping.read(file.layout(), table, ColumnChoice.NONE))
+                .stream().map(Row::quantities).toList();
     }
 
     private static List<Row> read(String list) {

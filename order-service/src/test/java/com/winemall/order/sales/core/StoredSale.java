@@ -232,7 +232,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
         return result;
     }
 
-    private SaleContext context() {
+    SaleContext context() {
         return new SaleContext(
                 now,
                 UUID::randomUUID,
@@ -249,7 +249,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
                 closedDays);
     }
 
-    private void store(SaleEffects effects) {
+    void store(SaleEffects effects) {
         commands.addAll(effects.commands());
         notices.addAll(effects.notices());
         orders.addAll(effects.placedOrders());
