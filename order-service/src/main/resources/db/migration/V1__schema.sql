@@ -544,10 +544,13 @@ create table allocation_log (
 
 create index allocation_log_customer on allocation_log (allocation_id, customer_id);
 
--- The progress of a ballot from the closing of its list on; see Ballot.
+-- The progress of a ballot. The other columns repeat what queries need of it; see Ballot.
 create table ballot (
-    offer_id       uuid        primary key references sale (id),
-    list_closed_at timestamptz not null
+    offer_id       uuid        primary key references sale (id) deferrable initially deferred,
+    progress       jsonb       not null,
+    step           text        not null,
+    due_at         timestamptz, -- null for the closing time of the list
+    list_closed_at timestamptz
 );
 
 -- What the entrants of a ballot ask for. The list is made of the entries that are not withdrawn.
@@ -561,9 +564,44 @@ create table ballot_entry (
     excluded_by   text,       -- the member of staff
     withdrawn     boolean     not null default false, -- the row stays, so that its exclusion does
     entered_at    timestamptz not null,
-    constraint ballot_entry_once_per_customer primary key (offer_id, customer_id),
-    constraint ballot_entry_once_per_person unique (offer_id, person)
+    constraint ballot_entry_once_per_customer primary key (offer_id, customer_id)
 );
+
+create index ballot_entry_person on ballot_entry (offer_id, person);
+create index ballot_entry_with_mailbox on ballot_entry (offer_id) where mailbox is not null;
+
+-- The chance of one entry for one wine; see BallotLot. Each row is updated when it gets its place.
+create table ballot_lot (
+    offer_id      uuid    not null,
+    sale_id       uuid    not null,
+    score         text    collate "C" not null,
+    customer_id   uuid    not null,
+    units         integer not null,
+    accepts_fewer boolean not null,
+    place         integer not null,
+    won           integer not null,
+    granted       integer not null,
+    passed        boolean not null,
+    order_id      uuid    references customer_order (id) deferrable initially deferred,
+    constraint ballot_lot_pkey primary key (sale_id, score),
+    constraint ballot_lot_once_per_customer unique (customer_id, sale_id),
+    constraint ballot_lot_is_within_its_entry check (won between 0 and units and granted between 0 and units),
+    constraint ballot_lot_with_an_order_has_units check (order_id is null or granted > 0)
+) with (fillfactor = 85);
+
+create index ballot_lot_granted on ballot_lot (offer_id, sale_id) where granted > 0;
+
+-- The list and the result of a ballot, exactly as they are published. Rows are never changed.
+create table ballot_file (
+    offer_id uuid    not null references ballot,
+    file     text    not null,
+    part     integer not null,
+    lines    text    not null,
+    constraint ballot_file_pkey primary key (offer_id, file, part)
+);
+
+-- Hashes hardly compress.
+alter table ballot_file alter column lines set storage external;
 
 -- How many more units the customers of a release would like. They are granted from what is left.
 create table wish (

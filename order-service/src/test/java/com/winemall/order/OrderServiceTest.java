@@ -20,6 +20,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.test.context.ActiveProfiles;
+import com.winemall.order.sales.HeldBeacon;
 import org.springframework.test.context.TestPropertySource;
 
 /// Starts the service with the settings of the local mall, once for all tests. The payment provider
@@ -79,6 +80,12 @@ public @interface OrderServiceTest {
         @Primary
         KnownMembers knownMembers() {
             return new KnownMembers();
+        }
+
+        @Bean
+        @Primary
+        HeldBeacon heldBeacon() {
+            return new HeldBeacon();
         }
 
         @Bean

@@ -138,8 +138,11 @@ public class RunSaleHandler {
                 id,
                 "sale closed by an operator",
                 locked -> {
-                    locked.rules().close();
-                    return Optional.empty();
+                    var refusal = locked.items().stream().flatMap(it -> it.whyNotClosed().stream()).findFirst();
+                    if (refusal.isEmpty()) {
+                        locked.rules().close();
+                    }
+                    return refusal;
                 });
     }
 

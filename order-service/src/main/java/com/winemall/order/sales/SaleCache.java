@@ -47,7 +47,7 @@ public class SaleCache implements NotificationListener, SaleWays {
 
     /// Returns empty if there is no such sale, or it was deleted, or it is an allocation.
     public Optional<Sale> findRelease(SaleId id) {
-        return find(id).filter(Sale::isRelease);
+        return find(id).filter(sale -> !sale.isAllocation());
     }
 
     @Override

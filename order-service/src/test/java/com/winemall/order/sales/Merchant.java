@@ -56,6 +56,20 @@ final class Merchant implements AutoCloseable {
         return change(event, "{\"endsAt\":\"%s\"}".formatted(end));
     }
 
+    /// Lets a time of a ballot come now.
+    ///
+    /// @param term such as `drawAt`
+    void reach(SaleId ballot, String term) {
+        jdbc.sql("update sale set ballot_terms = ballot_terms || jsonb_build_object(?::text, ?::text) where offer_id = ?")
+                .params(term, Instant.now().toString(), ballot.value())
+                .update();
+        jdbc.sql("update ballot set due_at = null where offer_id = ?").param(ballot.value()).update();
+    }
+
+    String stageOf(SaleId ballot) {
+        return view(ballot).body().at("/ballot/stage").asString();
+    }
+
     Answer delete(SaleId event) {
         return admin.delete("/api/events/" + event);
     }

@@ -103,6 +103,17 @@ final class SalePlanJson {
         return this;
     }
 
+    /// Its entries end in ten minutes, and a person can win one wine.
+    SalePlanJson ballot(boolean usesBeacon) {
+        body.put("kind", "BALLOT");
+        body.putObject("ballot")
+                .put("entriesUntil", Instant.now().plusSeconds(600).toString())
+                .put("drawAt", Instant.now().plusSeconds(900).toString())
+                .put("winsMax", 1)
+                .put("usesBeacon", usesBeacon);
+        return this;
+    }
+
     /// At the list price.
     SalePlanJson allocation() {
         body.put("kind", "ALLOCATION");

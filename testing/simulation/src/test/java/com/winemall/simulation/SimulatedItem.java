@@ -91,6 +91,11 @@ final class SimulatedItem implements SaleRecords {
     }
 
     @Override
+    public SimulatedBallot ballot() {
+        throw new Violation("this sale is no ballot");
+    }
+
+    @Override
     public boolean hasCustomers() {
         return !orders().isEmpty();
     }

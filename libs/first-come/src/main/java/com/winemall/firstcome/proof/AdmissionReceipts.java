@@ -19,6 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.List;
+import java.time.Instant;
 import org.springframework.core.env.Environment;
 
 /// Signed receipts (JWS, ES256) with which a customer can prove their place or their lot in the
@@ -95,6 +98,22 @@ public class AdmissionReceipts {
                         .claim("lotteryHash", lotteries.hashOf(lot.poolId()))
                         .build();
         return lots.sign(claims);
+    }
+
+    /// Returns the receipt of a lot in a ballot, which is drawn without a pool.
+    ///
+    /// @param units for each item
+    public String ballotReceipt(UUID ballot, UUID person, Instant drawAt, List<Integer> units, boolean acceptsFewer) {
+        return lots.sign(
+                new JWTClaimsSet.Builder()
+                        .subject(person.toString())
+                        .claim("pool", ballot.toString())
+                        .claim("units", units.stream().mapToInt(Integer::intValue).sum())
+                        .claim("items", units)
+                        .claim("acceptsFewer", acceptsFewer)
+                        .claim("drawAt", drawAt.toString())
+                        .claim("lotteryHash", lotteries.hashOf(ballot))
+                        .build());
     }
 
     private static Es256.Signer signer(JOSEObjectType type, ECKey key) throws JOSEException {

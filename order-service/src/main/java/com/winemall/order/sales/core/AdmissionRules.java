@@ -3,9 +3,10 @@ package com.winemall.order.sales.core;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The part of a sale that depends on how it admits its customers: through a pool or by a list.
+/// The part of a sale that depends on how it admits its customers: through a pool, by a list
+/// or by a draw.
 /// [LockedSale] calls these methods at the steps of the sale's life.
-sealed interface AdmissionRules permits PoolRules, ListRules {
+sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
 
     default void planned() {}
 
@@ -43,6 +44,11 @@ sealed interface AdmissionRules permits PoolRules, ListRules {
 
     /// An operator opens the sale before its start.
     Optional<Refusal> openNow();
+
+    /// Returns why an operator cannot close the sale without calling it off.
+    default Optional<Refusal> whyNotClosed() {
+        return Optional.empty();
+    }
 
     /// An operator closes the sale before its end.
     void closeNow();

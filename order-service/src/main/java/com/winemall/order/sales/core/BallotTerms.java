@@ -2,6 +2,7 @@ package com.winemall.order.sales.core;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /// The times and limits of a ballot, which takes entries from the start of its sale (ADR 92).
 ///
@@ -13,4 +14,10 @@ public record BallotTerms(
         Instant listClosesAt,
         Instant drawAt,
         @Nullable Integer winsMax,
-        Beacon.@Nullable Round beacon) {}
+        Beacon.@Nullable Round beacon) {
+
+    /// @param offer of the kind BALLOT
+    public static BallotTerms of(Offer offer) {
+        return Objects.requireNonNull(offer.first().plan().ballot());
+    }
+}

@@ -59,6 +59,10 @@ public record CancellationRules(LockedSale sale) {
                                     running.requestedAt(),
                                     items.size() == 1 ? sale.wine : null));
         }
+        if (sale.plan.ballot() != null && !customers.isEmpty()) {
+            // The messages of orders must not wait behind the notices to all entrants.
+            return running.after(customers, later);
+        }
         if (!orders.isEmpty() || !customers.isEmpty()) {
             return running.after(customers, isWhole ? sale.now : sale.now.plus(STEP_PAUSE));
         }

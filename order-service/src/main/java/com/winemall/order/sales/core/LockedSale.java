@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A limited sale in the transaction that has locked it. Its start, its end and the steps of its
-/// timer are decided here; the other rules are grouped by their subject. Releases and allocations
+/// timer are decided here; the other rules are grouped by their subject. The kinds of sales
 /// differ only in their [AdmissionRules] and their [WishPolicy].
 ///
 /// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
@@ -67,6 +67,10 @@ public final class LockedSale {
         if (stored.isRelease()) {
             admission = new PoolRules(this);
             wishes = new OldestWishFirst(this);
+        } else if (stored.isBallot()) {
+            var ballot = new BallotRules(this);
+            admission = ballot;
+            wishes = ballot;
         } else {
             var list = new ListRules(this);
             admission = list;
@@ -116,6 +120,11 @@ public final class LockedSale {
             keepOpen();
         }
         return refusal;
+    }
+
+    /// Returns why an operator cannot [#close] the sale.
+    public Optional<Refusal> whyNotClosed() {
+        return admission.whyNotClosed();
     }
 
     /// Admits no more customers. Those who were admitted keep their orders. Closing a closed sale

@@ -17,6 +17,9 @@ public interface SaleRecords {
     /// Returns one customer's part of the list of an allocation.
     Holdings holdingsOf(CustomerId customer);
 
+    /// Returns the tables of a ballot. They belong to its first item.
+    BallotRecords ballot();
+
     /// Returns whether a customer was ever queued or had an order.
     boolean hasCustomers();
 

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
 /// How the rest of an ended sale goes to customers who have wished for more.
-sealed interface WishPolicy permits OldestWishFirst, WishesInListOrder {
+sealed interface WishPolicy permits OldestWishFirst, WishesInListOrder, BallotRules {
 
     /// Places orders for wishes. It is called again and again while the sale is SETTLED.
     ///

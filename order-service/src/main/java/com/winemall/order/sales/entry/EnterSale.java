@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
 ///   say
+/// @param mailbox the same for addresses that reach one mailbox; null if the token does not say
 /// @param quantities the units by the id of their item; there is at least one, and none is 0
 /// @param acceptsFewer whether the customer takes fewer units if too few are left
 /// @param key a repeated request with the same key gets the same answer
@@ -27,6 +28,7 @@ public record EnterSale(
         Standing standing,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
+        @Nullable String mailbox,
         Map<SaleId, Integer> quantities,
         boolean acceptsFewer,
         @Nullable String key,

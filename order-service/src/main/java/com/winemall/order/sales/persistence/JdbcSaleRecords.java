@@ -13,9 +13,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import com.winemall.order.sales.core.BallotRecords;
 
 /// What the tables of this module, and the view `sale_order`, have about one sale.
-record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes)
+record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes, BallotRecords ballot)
         implements SaleRecords {
 
     /// The orders of the sale, with those that staff have granted for its wishes.
@@ -44,6 +45,7 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
                 select exists (select from place where pool_id = :id)
                     or exists (select from lot where pool_id = :id and state <> 'LEFT')
                     or exists (select from sale_order where sale_id = :id)
+                    or exists (select from ballot_entry where offer_id = :id and not withdrawn)
                 """);
     }
 
@@ -59,6 +61,12 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
               select customer_id from allocation_share
               join sale on sale.id = allocation_id
               where allocation_id = :id and offered_at is not null
+              union
+              (select customer_id from ballot_entry
+               where offer_id = (select offer_id from sale where id = :id) and not withdrawn
+                 and units[(select item_position + 1 from sale where id = :id)] > 0
+                 and customer_id > coalesce(:after::uuid, '00000000-0000-0000-0000-000000000000')
+               order by customer_id limit :max)
               union
               select customer_id from allocation_log
               where allocation_id = :id and order_id is not null) as participant

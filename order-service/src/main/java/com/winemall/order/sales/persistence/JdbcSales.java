@@ -156,17 +156,19 @@ class JdbcSales implements Sales {
 
     private static final String SELECT = "select " + TABLE.names() + " from sale ";
 
-    /// The first key of the advisory locks on the lists of allocations.
+    /// The first key of the advisory locks on the lists of allocations and ballots.
     private static final int LIST_LOCKS = 151;
 
     private final JdbcClient jdbc;
     private final JdbcAllocations allocations;
     private final JdbcWishes wishes;
+    private final JdbcBallots ballots;
 
-    JdbcSales(JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes) {
+    JdbcSales(JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes, JdbcBallots ballots) {
         this.jdbc = jdbc;
         this.allocations = allocations;
         this.wishes = wishes;
+        this.ballots = ballots;
     }
 
     private static Function<Sale, @Nullable Object> ofCancellation(
@@ -229,11 +231,11 @@ class JdbcSales implements Sales {
         locked.stream()
                 .map(Offer::first)
                 .filter(sale -> !sale.isRelease())
-                .forEach(sale -> lockList("pg_advisory_xact_lock", sale.id()));
+                .forEach(sale -> lockList(jdbc, "pg_advisory_xact_lock", sale.id()));
         return locked;
     }
 
-    private void lockList(String function, SaleId id) {
+    static void lockList(JdbcClient jdbc, String function, SaleId id) {
         jdbc.sql("select %s(:space, :id)".formatted(function))
                 .param("space", LIST_LOCKS)
                 .param("id", id.value().hashCode())
@@ -248,7 +250,7 @@ class JdbcSales implements Sales {
 
     @Override
     public Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers) {
-        lockList("pg_advisory_xact_lock_shared", id);
+        lockList(jdbc, "pg_advisory_xact_lock_shared", id);
         var offer = findOffer(id);
         offer.ifPresent(it -> it.items().forEach(item -> allocations.lockShares(item.id(), customers)));
         return offer;
@@ -294,7 +296,7 @@ class JdbcSales implements Sales {
 
     @Override
     public SaleRecords recordsOf(SaleId id) {
-        return new JdbcSaleRecords(id, jdbc, allocations, wishes);
+        return new JdbcSaleRecords(id, jdbc, allocations, wishes, ballots.recordsOf(id));
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.UUID;
 import com.winemall.order.sales.core.Offer;
 import org.jspecify.annotations.Nullable;
+import com.winemall.order.sales.core.Beacon;
 
 /// The body of `POST /api/events`.
 @Schema(name = "NewEvent")
@@ -171,21 +172,21 @@ record NewSale(
     }
 
     /// Returns the plan of each item.
-    List<SalePlan> plans() {
+    List<SalePlan> plans(Beacon beacon) {
         if (items == null) {
             if (productId == null || quantity == null) {
                 throw ProblemException.invalid(productId == null ? "productId" : "quantity", "must not be null");
             }
-            return List.of(plan(productId, quantity));
+            return List.of(plan(productId, quantity, beacon));
         }
         if (productId != null || quantity != null || price != null) {
             throw ProblemException.invalid("items", "replace productId, quantity and price");
         }
-        var shared = plan(items.getFirst().productId(), items.getFirst().quantity());
+        var shared = plan(items.getFirst().productId(), items.getFirst().quantity(), beacon);
         return items.stream().map(it -> it.planIn(shared)).toList();
     }
 
-    private SalePlan plan(UUID wine, int units) {
+    private SalePlan plan(UUID wine, int units, Beacon beacon) {
         return new SalePlan(
                 name,
                 new ProductId(wine),
@@ -202,6 +203,6 @@ record NewSale(
                 message,
                 waysToPay == null ? List.of() : WayForm.offered("waysToPay", waysToPay),
                 Objects.requireNonNullElse(minimumBottles, 0),
-                null);
+                ballot == null ? null : ballot.terms(beacon));
     }
 }

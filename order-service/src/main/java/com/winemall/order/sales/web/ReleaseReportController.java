@@ -31,6 +31,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.BallotFile;
 
 /// Serves the statistics, the audit and the admission log of releases. Operators can also see which
 /// customers hold unpaid units, and how each entry was answered.
@@ -39,6 +41,8 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RequestMapping("/api/events")
 class ReleaseReportController {
 
+    private final BallotRequests entrants;
+    private final PublishedBallots ballots;
     private final Lots lots;
     private final KnownSales known;
     private final Statistics statistics;
@@ -48,6 +52,8 @@ class ReleaseReportController {
     private final EntryHistory history;
 
     ReleaseReportController(
+            BallotRequests entrants,
+            PublishedBallots ballots,
             Lots lots,
             KnownSales known,
             Statistics statistics,
@@ -55,6 +61,8 @@ class ReleaseReportController {
             AdmissionLog admissions,
             AdmissionReceipts receipts,
             EntryHistory history) {
+        this.entrants = entrants;
+        this.ballots = ballots;
         this.lots = lots;
         this.known = known;
         this.statistics = statistics;
@@ -88,6 +96,9 @@ class ReleaseReportController {
     @SecurityRequirements
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id) {
+        if (known.get(id).isBallot()) {
+            return ballots.download(new SaleId(id), BallotFile.Kind.RESULT);
+        }
         requireComplete(id);
         return Download.of(
                 "admissions-%s.ndjson".formatted(id),
@@ -100,6 +111,9 @@ class ReleaseReportController {
     @SecurityRequirements
     @GetMapping(path = "/{id}/lots", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id) {
+        if (known.get(id).isBallot()) {
+            return ballots.download(new SaleId(id), BallotFile.Kind.LIST);
+        }
         requireComplete(id);
         return Download.of(
                 "lots-%s.ndjson".formatted(id),
@@ -119,6 +133,9 @@ class ReleaseReportController {
     @Operation(summary = "Get the signed receipt of the customer's lot")
     @GetMapping("/{id}/lots/me")
     LotReceipt lotReceipt(Caller caller, @PathVariable UUID id) {
+        if (known.get(id).isBallot()) {
+            return new LotReceipt(entrants.receiptOf(known.get(id), caller));
+        }
         return lots.lastOf(known.release(id).id().value(), caller.id().value())
                 .map(lot -> new LotReceipt(receipts.receipt(lot)))
                 .orElseThrow(() ->

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestParam;
 import java.util.Arrays;
 import org.springframework.web.bind.annotation.RestController;
+import com.winemall.order.sales.core.Beacon;
 
 @Tag(name = "Event")
 @RestController
@@ -63,6 +64,7 @@ class SaleController {
     private final SaleChanges changes;
     private final RunSaleHandler running;
     private final Idempotency idempotency;
+    private final Beacon beacon;
     private final Clock clock;
 
     SaleController(
@@ -72,6 +74,7 @@ class SaleController {
             SaleChanges changes,
             RunSaleHandler running,
             Idempotency idempotency,
+            Beacon beacon,
             Clock clock) {
         this.sales = sales;
         this.known = known;
@@ -79,12 +82,13 @@ class SaleController {
         this.changes = changes;
         this.running = running;
         this.idempotency = idempotency;
+        this.beacon = beacon;
         this.clock = clock;
     }
 
     /// Waits a moment for product-service, so that the units are usually set aside when the
     /// response is sent.
-    @Operation(summary = "Plan a release or an allocation")
+    @Operation(summary = "Plan a release, an allocation or a ballot")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -93,7 +97,7 @@ class SaleController {
     ResponseEntity<?> create(
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewSale body) {
         var kind = Objects.requireNonNullElse(body.kind(), SaleKind.RELEASE);
-        var plans = NewSale.requireValid(kind, body.plans(), clock.instant());
+        var plans = NewSale.requireValid(kind, body.plans(beacon), clock.instant());
         if (kind != SaleKind.ALLOCATION && body.leftover() != null) {
             throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
         }
@@ -142,7 +146,7 @@ class SaleController {
                 id,
                 running.replan(
                         new SaleId(id),
-                        offer -> NewSale.requireValid(offer.first().kind(), body.applyTo(offer, productId), clock.instant()),
+                        offer -> NewSale.requireValid(offer.first().kind(), body.applyTo(offer, productId, beacon), clock.instant()),
                         plan -> known.requireValid(known.stored(id).leftover(), plan, "leftover."),
                         caller.name()));
     }

@@ -32,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class SaleEntries implements EntryApi<EnterSale> {
 
+    private final BallotRequests ballots;
     private final AllocationRequests allocations;
     private final JsonMapper json;
     private final EnterReleaseHandler entering;
@@ -43,6 +44,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     private final AgeCheck age;
 
     SaleEntries(
+            BallotRequests ballots,
             AllocationRequests allocations,
             JsonMapper json,
             EnterReleaseHandler entering,
@@ -52,6 +54,7 @@ class SaleEntries implements EntryApi<EnterSale> {
             OpeningGate opening,
             EntryAnswers answers,
             AgeCheck age) {
+        this.ballots = ballots;
         this.allocations = allocations;
         this.json = json;
         this.entering = entering;
@@ -114,6 +117,7 @@ class SaleEntries implements EntryApi<EnterSale> {
                 new Standing(caller.grade(), caller.groups()),
                 caller.period(),
                 caller.confirmedAt(),
+                caller.mailbox(),
                 items == null ? Map.of(offer.id(), quantity) : quantities(offer, items),
                 body != null && Boolean.TRUE.equals(body.acceptsFewer()),
                 key,
@@ -152,7 +156,8 @@ class SaleEntries implements EntryApi<EnterSale> {
     public List<Decision> decide(UUID poolId, List<EnterSale> entries) {
         return switch (entries.getFirst().sale().kind()) {
             case RELEASE -> enterRelease(poolId, entries);
-            case ALLOCATION, BALLOT -> allocations.enter(entries);
+            case ALLOCATION -> allocations.enter(entries);
+            case BALLOT -> ballots.enter(entries);
         };
     }
 
@@ -182,7 +187,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         };
     }
 
-    private static ProblemException ineligible() {
+    static ProblemException ineligible() {
         return new ProblemException(
                 SaleProblem.INELIGIBLE,
                 "You are not eligible for this event, or another account of yours is");

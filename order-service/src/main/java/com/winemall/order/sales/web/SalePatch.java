@@ -23,6 +23,7 @@ import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
+import com.winemall.order.sales.core.Beacon;
 
 /// The body of `PATCH /api/events/{id}`.
 ///
@@ -65,30 +66,30 @@ record SalePatch(
     /// Returns the plan of each item that the offer is to have.
     ///
     /// @param wine whose quantity, price and limits change; null for the first
-    List<SalePlan> applyTo(Offer offer, @Nullable UUID wine) {
+    List<SalePlan> applyTo(Offer offer, @Nullable UUID wine, Beacon beacon) {
         var target = KnownSales.itemOf(offer, wine);
-        var changed = applyTo(target.plan());
+        var changed = applyTo(target.plan(), beacon);
         if (items == null) {
             return offer.items().stream().map(it -> it.equals(target) ? changed : changed.withWineOf(it.plan())).toList();
         }
         if (productId != null || quantity != null || price != null) {
             throw ProblemException.invalid("items", "replace productId, quantity and price");
         }
-        return items.stream().map(it -> planOf(it, offer, changed)).toList();
+        return items.stream().map(it -> planOf(it, offer, changed, beacon)).toList();
     }
 
     /// A wine keeps the limits that the request does not name, and the price of its allotment.
-    private SalePlan planOf(ItemForm form, Offer offer, SalePlan changed) {
+    private SalePlan planOf(ItemForm form, Offer offer, SalePlan changed, Beacon beacon) {
         var before = offer.item(new ProductId(form.productId())).orElse(null);
         if (before == null) {
             return form.planIn(changed);
         }
-        var plan = form.planIn(applyTo(before.plan()));
+        var plan = form.planIn(applyTo(before.plan(), beacon));
         var fixed = before.status() == SaleStatus.SCHEDULED ? null : before.plan().price();
         return form.price() == null && fixed != null ? plan.pricedAt(fixed) : plan;
     }
 
-    private SalePlan applyTo(SalePlan plan) {
+    private SalePlan applyTo(SalePlan plan, Beacon beacon) {
         return new SalePlan(
                 Objects.requireNonNullElse(name, plan.name()),
                 productId == null ? plan.productId() : new ProductId(productId),
@@ -109,6 +110,6 @@ record SalePatch(
                         ? plan.waysToPay()
                         : WayForm.offered("waysToPay", waysToPay.orElse(List.of())),
                 minimumBottles == null ? plan.minimumBottles() : minimumBottles.orElse(0),
-                plan.ballot());
+                ballot == null ? plan.ballot() : ballot.terms(beacon));
     }
 }

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import com.winemall.order.sales.core.Tier;
 import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
+import com.winemall.order.sales.core.BallotEntryRules;
 
 /// A sale as the HTTP API shows it.
 ///
@@ -85,7 +86,7 @@ record SaleView(
     }
 
     /// Joins the views of the items. The offer has the status of the item that is most open.
-    static SaleView ofOffer(List<SaleView> items) {
+    static SaleView ofOffer(List<SaleView> items, @Nullable BallotView ballot) {
         var order = List.of(Status.PAUSED, Status.OPEN, Status.SOLD_OUT, Status.SCHEDULED, Status.CLOSED);
         var leading = Collections.min(items, Comparator.comparing(it -> order.indexOf(it.status)));
         var first = items.getFirst();
@@ -102,7 +103,7 @@ record SaleView(
                 first.waiting,
                 first.unpaid,
                 first.lotteryHash,
-                first.ballot,
+                ballot,
                 first.now,
                 items.stream().map(SaleView::asItem).toList());
     }
@@ -141,6 +142,16 @@ record SaleView(
                 null,
                 paymentWindow,
                 now);
+    }
+
+    /// A ballot is open from its first entries until the last units have gone to the next lots.
+    static SaleView ofBallot(
+            Sale item, IntSupplier unitsInOrders, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+        if (!BallotEntryRules.isOpen(item, now)) {
+            return ofRelease(item, lotteryHash, paymentWindow, now);
+        }
+        int remaining = Math.max(0, item.plan().quantity() - unitsInOrders.getAsInt());
+        return withoutPool(item, Status.OPEN, remaining, lotteryHash, paymentWindow, now);
     }
 
     private static SaleView withoutPool(

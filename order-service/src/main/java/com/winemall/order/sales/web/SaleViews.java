@@ -31,6 +31,7 @@ public class SaleViews {
     private static final Problem OVER_ALLOCATED =
             new Problem("OVER_ALLOCATED", 409, "The allocation has too few units for this");
 
+    private final PublishedBallots ballots;
     private final Pools pools;
     private final Lotteries lotteries;
     private final Allocations allocations;
@@ -38,11 +39,13 @@ public class SaleViews {
     private final Clock clock;
 
     SaleViews(
+            PublishedBallots ballots,
             Pools pools,
             Lotteries lotteries,
             Allocations allocations,
             CurrentSettings settings,
             Clock clock) {
+        this.ballots = ballots;
         this.pools = pools;
         this.lotteries = lotteries;
         this.allocations = allocations;
@@ -51,7 +54,7 @@ public class SaleViews {
     }
 
     SaleView of(Offer offer) {
-        return SaleView.ofOffer(of(offer.items()));
+        return SaleView.ofOffer(of(offer.items()), ballots.viewOf(offer, clock.instant()));
     }
 
     /// Reads all pools at once.
@@ -60,8 +63,7 @@ public class SaleViews {
                 of(offers.stream().flatMap(it -> it.items().stream()).toList()).stream()
                         .collect(Collectors.toMap(SaleView::id, it -> it));
         return offers.stream()
-                .map(offer -> offer.items().stream().map(Sale::id).map(items::get).toList())
-                .map(SaleView::ofOffer)
+                .map(offer -> SaleView.ofOffer(offer.items().stream().map(Sale::id).map(items::get).toList(), ballots.viewOf(offer, clock.instant())))
                 .toList();
     }
 
@@ -85,11 +87,14 @@ public class SaleViews {
     private SaleView of(Sale sale, @Nullable PoolView pool) {
         var window = settings.get().timesToPay().reservationWindow();
         var now = clock.instant();
-        if (!sale.isRelease()) {
+        if (sale.isAllocation()) {
             return SaleView.ofAllocation(
                     sale, () -> allocations.unitsInOrders(sale.id()), window, now);
         }
         var lotteryHash = lotteries.hashOf(sale.item().offerId().value());
+        if (sale.isBallot()) {
+            return SaleView.ofBallot(sale, () -> ballots.unitsInOrders(sale), lotteryHash, window, now);
+        }
         return pool == null
                 ? SaleView.ofRelease(sale, lotteryHash, window, now)
                 : SaleView.ofOpenRelease(sale, pool, lotteryHash, window, now);
@@ -129,7 +134,7 @@ public class SaleViews {
                 yield new ProblemException(
                         SaleProblem.WRONG_STATUS,
                         what,
-                        sale.isRelease()
+                        !sale.isAllocation()
                                 ? Map.of("eventStatus", status)
                                 : Map.of(
                                         "eventStatus",

@@ -78,6 +78,9 @@ final class StoredSale implements SaleRecords, ReleasePools {
     /// An order is UNPAID unless it is listed here.
     final Map<OrderId, Draw.State> states = new HashMap<>();
 
+    private final StoredBallot ballot =
+            new StoredBallot(lot -> states.get(lot.orderId()) == Draw.State.ENDED ? 0 : lot.granted());
+
     final List<Wish> openWishes = new ArrayList<>();
     final List<Wish> decidedWishes = new ArrayList<>();
     final List<CustomerId> participants = new ArrayList<>();
@@ -290,6 +293,11 @@ final class StoredSale implements SaleRecords, ReleasePools {
         }
         return new Holdings(
                 shares.values().stream().filter(it -> which.test(it.customerId())).toList(), draws);
+    }
+
+    @Override
+    public StoredBallot ballot() {
+        return ballot;
     }
 
     @Override

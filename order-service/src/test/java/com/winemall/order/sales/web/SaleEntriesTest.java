@@ -28,6 +28,7 @@ class SaleEntriesTest {
                     null,
                     null,
                     null,
+                    null,
                     new AgeCheck(() -> AdultsOnly.ORDER));
 
     @ParameterizedTest

@@ -1,0 +1,84 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.Ballot;
+import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.LockedBallot;
+import com.winemall.order.shop.RewindGate;
+import com.winemall.starter.timer.DueRows;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.stereotype.Component;
+
+/// Takes the steps of ballots, and fetches the rounds that they wait for. It is a timer of its own,
+/// so that a large draw delays no other sale.
+@Component
+class BallotTimer implements DueRows {
+
+    private static final Logger log = LoggerFactory.getLogger(BallotTimer.class);
+
+    private static final LockedBallot.PageSizes SIZES = new LockedBallot.PageSizes(1_000, 100, 500);
+
+    private final Ballots ballots;
+    private final SaleChanges changes;
+    private final Beacon beacon;
+    private final RewindGate rewinds;
+    private final Clock clock;
+    private final AtomicLong secondsWaited = new AtomicLong();
+
+    BallotTimer(Ballots ballots, SaleChanges changes, Beacon beacon, RewindGate rewinds, Clock clock, MeterRegistry meters) {
+        this.ballots = ballots;
+        this.changes = changes;
+        this.beacon = beacon;
+        this.rewinds = rewinds;
+        this.clock = clock;
+        Gauge.builder("winemall.ballot.beacon.wait", secondsWaited::get)
+                .description("time for which the oldest due draw has waited for the beacon")
+                .baseUnit("seconds")
+                .register(meters);
+    }
+
+    @Override
+    public String timerName() {
+        return "ballots";
+    }
+
+    @Override
+    public int batchMax() {
+        return 1;
+    }
+
+    /// After a rewind, entries or orders may be missing, so ballots wait for staff (ADR 68).
+    @Override
+    public int handleDue(int max) {
+        var due = ballots.lockDue(clock.instant());
+        due.ifPresent(id -> change(id, rewinds.isSellingStopped() ? LockedBallot::postpone : LockedBallot::handleDue));
+        return due.isPresent() ? 1 : 0;
+    }
+
+    @Scheduled(fixedDelay = 2, timeUnit = TimeUnit.SECONDS)
+    void fetchRounds() {
+        var now = clock.instant();
+        var waiting = ballots.awaitingBeacon(now);
+        secondsWaited.set(
+                waiting.values().stream().mapToLong(it -> Duration.between(it.drawAt(), now).toSeconds()).max().orElse(0));
+        waiting.forEach((id, terms) ->
+                beacon.find(Objects.requireNonNull(terms.beacon())).ifPresent(round -> change(id, it -> it.receive(round))));
+    }
+
+    private void change(SaleId id, Function<LockedBallot, Ballot> rule) {
+        var before = ballots.recordsOf(id).progress().step();
+        changes.changeOffer(id, offer -> rule.apply(new LockedBallot(offer, SIZES)).step())
+                .filter(after -> after != before)
+                .ifPresent(after -> log.atInfo().addKeyValue("saleId", id).addKeyValue("from", before).addKeyValue("to", after).log("ballot step changed"));
+    }
+}

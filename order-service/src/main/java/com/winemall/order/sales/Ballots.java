@@ -1,0 +1,51 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotFile;
+import com.winemall.order.sales.core.BallotLot;
+import com.winemall.order.sales.core.BallotRecords;
+import com.winemall.order.sales.core.BallotTerms;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Stored ballots, each under the id of its offer.
+public interface Ballots {
+
+    BallotRecords recordsOf(SaleId offer);
+
+    /// Locks the offer of a ballot whose next step is due, unless another transaction has it.
+    Optional<SaleId> lockDue(Instant now);
+
+    /// Keeps the offer from being locked. Other entries can change at the same time.
+    void lockEntries(SaleId offer);
+
+    /// Returns the terms of the ballots whose draws are due and lack their rounds.
+    Map<SaleId, BallotTerms> awaitingBeacon(Instant now);
+
+    /// Inserts or replaces entries of different customers. An exclusion stays.
+    void enter(SaleId offer, Collection<Entrant> entrants, Instant now);
+
+    /// @param staff null to take the exclusion back
+    void exclude(SaleId offer, CustomerId customer, @Nullable String staff);
+
+    /// Returns empty for a withdrawn entry.
+    Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer);
+
+    List<BallotLot> lotsOf(SaleId offer, CustomerId customer);
+
+    int countEntries(SaleId offer);
+
+    /// Returns some lines of a file, or empty after its last part.
+    ///
+    /// @param number from 1
+    Optional<byte[]> part(SaleId offer, BallotFile.Kind file, int number);
+
+    /// @param mailbox a hash by which staff find related entries
+    record Entrant(BallotEntry entry, @Nullable String mailbox) {}
+}

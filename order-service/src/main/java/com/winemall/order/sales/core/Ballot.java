@@ -1,0 +1,81 @@
+package com.winemall.order.sales.core;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The stored progress of a ballot. [LockedBallot] has the rules that change it.
+///
+/// @param dueAt of the next step; absent for the closing time of the list
+/// @param list absent until it is published
+/// @param beacon absent until the round has arrived, and in a ballot without a beacon
+/// @param resultHash of the last line of the result; absent until that is published
+/// @param unwanted for each item, a number of free units that was too small for every waiting lot
+public record Ballot(
+        Step step,
+        @Nullable Instant dueAt,
+        Cursor cursor,
+        @Nullable ClosedList list,
+        Beacon.@Nullable Value beacon,
+        @Nullable String resultHash,
+        List<Integer> unwanted) {
+
+    public static final Ballot NEW =
+            new Ballot(Step.ENTERING, null, new Cursor(0, "", 0, 0, 0, ""), null, null, null, List.of());
+
+    /// Returns whether the result is published, and the winners have their orders.
+    public boolean hasBeenDrawn() {
+        return resultHash != null && step != Step.ORDERING;
+    }
+
+    public BallotStage stage(Offer offer, Instant now) {
+        var terms = BallotTerms.of(offer);
+        if (list == null) {
+            if (!now.isBefore(terms.entriesUntil())) {
+                return BallotStage.REVIEW;
+            }
+            return offer.items().stream().anyMatch(it -> BallotEntryRules.isOpen(it, now))
+                    ? BallotStage.ENTERING
+                    : BallotStage.PLANNED;
+        }
+        if (hasBeenDrawn()) {
+            return BallotStage.DRAWN;
+        }
+        if (now.isBefore(terms.drawAt())) {
+            return BallotStage.LISTED;
+        }
+        return terms.beacon() != null && beacon == null ? BallotStage.AWAITING_BEACON : BallotStage.DRAWING;
+    }
+
+    public enum Step {
+        ENTERING,
+        /// The entries can no longer change, and are being written to the list.
+        LISTING,
+        /// The draw waits for its time and for the beacon.
+        LISTED,
+        /// Each entry gets a lot with a score for each of its wines.
+        SCORING,
+        /// The lots get their places and their units, wine by wine.
+        RANKING,
+        /// The winners get their orders.
+        ORDERING,
+        /// The other entrants are told. From now on, units that come back go to the next lots.
+        TELLING,
+        SERVING,
+        DONE
+    }
+
+    /// Where the next transaction goes on with the step.
+    ///
+    /// @param item the index of the wine that is being ranked
+    /// @param after the last person or score that was handled; empty at the start
+    /// @param place of the last lot of that wine
+    /// @param won the units of that wine that earlier lots have won
+    /// @param lines in the file that is being written
+    /// @param previous the hash of the last of these lines
+    public record Cursor(int item, String after, int place, int won, int lines, String previous) {}
+
+    /// @param hash of its last line
+    /// @param quantities the units of each item that are drawn
+    public record ClosedList(String hash, Instant closedAt, int lots, List<Integer> quantities) {}
+}

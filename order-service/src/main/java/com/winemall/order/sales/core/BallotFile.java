@@ -1,0 +1,111 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.Lottery;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The next lines of a published file, as docs/admission-log.md describes them. Each line has the
+/// hash of the line before it. No value needs escaping.
+public final class BallotFile {
+
+    private final SaleId offer;
+    private final List<String> added = new ArrayList<>();
+    private final int linesBefore;
+    private String previous;
+
+    BallotFile(SaleId offer, Ballot.Cursor cursor) {
+        this.offer = offer;
+        linesBefore = cursor.lines();
+        previous = linesBefore == 0 ? Lottery.hash(offer.toString()) : cursor.previous();
+    }
+
+    void addEntry(BallotEntry entry) {
+        add(
+                text("person", entry.person())
+                        + value("units", entry.units().stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]")))
+                        + value("acceptsFewer", entry.acceptsFewer())
+                        + text("state", entry.excluded() ? "EXCLUDED" : "ENTERED"));
+    }
+
+    void endList(Offer wines, List<Integer> quantities, Lottery lottery, Instant closedAt) {
+        var terms = BallotTerms.of(wines);
+        var round = terms.beacon();
+        var items =
+                IntStream.range(0, quantities.size())
+                        .mapToObj(i -> object(text("productId", wines.items().get(i).plan().productId()) + value("quantity", quantities.get(i))))
+                        .collect(Collectors.joining(",", "[", "]"));
+        var beacon = round == null ? null : object(text("chainHash", round.chainHash()) + value("round", round.round()));
+        add(
+                text("pool", offer)
+                        + value("lots", lines())
+                        + text("lotteryHash", lottery.hash())
+                        + value("items", items)
+                        + value("winsMax", terms.winsMax())
+                        + value("beacon", beacon)
+                        + text("closedAt", closedAt));
+    }
+
+    void addWin(ProductId wine, BallotLot lot) {
+        add(
+                text("productId", wine)
+                        + value("place", lot.place())
+                        + text("person", Lottery.pseudonym(offer.value(), lot.customerId().value()))
+                        + value("units", lot.won()));
+    }
+
+    void endResult(String listHash, Lottery lottery, Beacon.@Nullable Value round) {
+        var beacon =
+                round == null
+                        ? null
+                        : object(value("round", round.round()) + text("randomness", round.randomness()) + text("signature", round.signature()));
+        add(
+                text("pool", offer)
+                        + value("wins", lines())
+                        + text("listHash", listHash)
+                        + text("lotteryHash", lottery.hash())
+                        + text("lotterySecret", lottery.secret())
+                        + value("beacon", beacon));
+    }
+
+    List<String> added() {
+        return added;
+    }
+
+    int lines() {
+        return linesBefore + added.size();
+    }
+
+    String lastHash() {
+        return previous;
+    }
+
+    private void add(String fields) {
+        var line = object(fields + text("previous", previous));
+        added.add(line);
+        previous = Lottery.hash(line);
+    }
+
+    /// @param fields each begins with a comma
+    private static String object(String fields) {
+        return "{" + fields.substring(1) + "}";
+    }
+
+    private static String text(String name, Object value) {
+        return value(name, "\"" + value + "\"");
+    }
+
+    private static String value(String name, @Nullable Object json) {
+        return json == null ? "" : ",\"" + name + "\":" + json;
+    }
+
+    public enum Kind {
+        LIST,
+        RESULT
+    }
+}

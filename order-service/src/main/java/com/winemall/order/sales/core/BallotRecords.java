@@ -1,0 +1,57 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.Lottery;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/// The tables of one ballot. Its entries do not fit into memory, so the rules read and write them
+/// in pages, in the transaction that has locked the offer.
+public interface BallotRecords {
+
+    /// Stores [Ballot#NEW], and makes the secret.
+    void create();
+
+    Lottery lottery();
+
+    Ballot progress();
+
+    void store(Ballot progress);
+
+    /// Returns entries that are not withdrawn, in the order of their persons.
+    List<BallotEntry> entries(String afterPerson, int max);
+
+    /// Returns those of the customers who have deleted their accounts.
+    Set<CustomerId> whoLeft(Collection<CustomerId> among);
+
+    void withdraw(Set<CustomerId> customers);
+
+    void append(BallotFile.Kind file, List<String> lines);
+
+    /// Inserts or replaces lots.
+    void storeLots(List<BallotLot> lots);
+
+    /// Returns lots in the order of their scores.
+    List<BallotLot> lots(SaleId item, String afterScore, int max);
+
+    /// Returns the first lots that have no units, were not passed over, and take some of the free
+    /// units.
+    List<BallotLot> waitingLots(SaleId item, int free, int max);
+
+    /// Returns the lots of these customers that were granted units.
+    List<BallotLot> grantedTo(Collection<CustomerId> customers);
+
+    /// Returns lots that were granted units and have no order yet, from the last place backwards.
+    List<BallotLot> lastWithoutOrder(SaleId item, int max);
+
+    /// Returns customers who have such a lot for any wine.
+    List<CustomerId> winnersWithoutOrder(int max);
+
+    Claims claimsOn(SaleId item);
+
+    /// @param ordered units that orders may still have, or have written off
+    /// @param awaitingOrders units that are granted, and not ordered yet
+    record Claims(int ordered, int awaitingOrders) {}
+}

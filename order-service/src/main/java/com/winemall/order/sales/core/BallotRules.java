@@ -1,0 +1,131 @@
+package com.winemall.order.sales.core;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+
+/// One wine of a ballot promises units only through orders. The draw concerns all wines, and is in
+/// [LockedBallot].
+record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
+
+    private static final Duration EXTENSION_MAX = Duration.ofDays(1);
+
+    @Override
+    public void planned() {
+        if (sale.id.equals(sale.offer.first().id)) {
+            records().create();
+        }
+    }
+
+    @Override
+    public Instant allotsAt() {
+        return sale.plan.startsAt().minus(sale.times.allotmentLead());
+    }
+
+    /// The ballot's next step finds the units.
+    @Override
+    public void allotted() {}
+
+    @Override
+    public void grown(int moreUnits) {}
+
+    @Override
+    public Optional<Refusal> shrink(int fewerUnits) {
+        int ordered = records().claimsOn(sale.id).ordered();
+        return ordered > sale.plan.quantity() - fewerUnits
+                ? Optional.of(new Refusal.LessThanPromised(ordered))
+                : Optional.empty();
+    }
+
+    @Override
+    public int lose(int units) {
+        return Math.clamp(sale.plan.quantity() - (long) records().claimsOn(sale.id).ordered(), 0, units);
+    }
+
+    /// Closed days after the draw move the end, as they move the winners' deadlines. A ballot does
+    /// not end before its draw either, however long the beacon or the shop is down.
+    @Override
+    public void skipClosedDays() {
+        var drawAt = Objects.requireNonNull(sale.plan.ballot()).drawAt();
+        var closed = sale.context.closedDays();
+        var since = Objects.requireNonNullElse(sale.offers.countFrom(), drawAt);
+        var offers = closed.lastEnd().isAfter(since) ? new Sale.Offers(null, false, 0, closed.lastEnd()) : sale.offers;
+        var end = closed.postpone(sale.plan.endsAt(), since);
+        if (!sale.now.isBefore(end) && !records().progress().hasBeenDrawn()) {
+            end = LockedSale.earlier(sale.now.plus(Duration.between(drawAt, end)), sale.now.plus(EXTENSION_MAX));
+        }
+        boolean isMoved = end.isAfter(sale.plan.endsAt());
+        for (var item : sale.offer.items()) {
+            item.offers = offers;
+            if (isMoved) {
+                item.plan = item.plan.between(item.plan.startsAt(), end);
+            }
+        }
+    }
+
+    @Override
+    public Instant keepTimes() {
+        return sale.plan.endsAt();
+    }
+
+    @Override
+    public Optional<Refusal> whyNotChangedTo(SalePlan next) {
+        return sale.offer.items().stream().allMatch(it -> it.status == SaleStatus.SCHEDULED)
+                        || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
+                ? Optional.empty()
+                : Refusal.wrongStatus(
+                        "The ballot has opened: only the end, the payment window, the ways to pay and the quantity can change");
+    }
+
+    /// A change that also asks for more units is repeated when they have come.
+    @Override
+    public Optional<Refusal> adjustTo(SalePlan next) {
+        if (next.quantity() <= sale.plan.quantity()) {
+            sale.plan = next;
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Refusal> openNow() {
+        sale.opensAt = LockedSale.earlier(sale.opensAt, sale.now);
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Refusal> whyNotClosed() {
+        return !sale.status.isOver() && sale.offer.first().records.hasCustomers() && !records().progress().hasBeenDrawn()
+                ? Refusal.wrongStatus("Entrants are waiting for the draw; call the ballot off instead, which tells them")
+                : Optional.empty();
+    }
+
+    @Override
+    public void closeNow() {}
+
+    @Override
+    public boolean storesAdmissionsLater() {
+        return false;
+    }
+
+    /// Units that an unpaid order returns after the end go to the stock.
+    @Override
+    public boolean awaitsOrders() {
+        return sale.records.hasUndecidedOrders();
+    }
+
+    @Override
+    public Optional<Refusal> withdraw(String staff) {
+        return Optional.empty();
+    }
+
+    /// A ballot has no wishes.
+    @Override
+    public boolean grant() {
+        return false;
+    }
+
+    private BallotRecords records() {
+        return sale.offer.first().records.ballot();
+    }
+}

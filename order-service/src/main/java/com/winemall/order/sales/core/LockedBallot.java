@@ -1,0 +1,257 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.order.sales.core.Ballot.Cursor;
+import com.winemall.order.sales.core.Ballot.Step;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.QueueEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Takes a ballot from the closing of its list to its end (ADR 92). Each transaction handles one
+/// page and stores where it has stopped, so that any instance can go on after a crash.
+public final class LockedBallot {
+
+    private static final Cursor START = Ballot.NEW.cursor();
+
+    /// A ballot waits for days, so it looks for work this many times less often than an ended sale.
+    private static final int IDLE_INTERVALS = 5;
+
+    private final LockedOffer offer;
+    private final LockedSale first;
+    private final BallotRecords records;
+    private final BallotTerms terms;
+    private final PageSizes sizes;
+    private final BallotOrders orders;
+
+    private Step step;
+    private @Nullable Instant dueAt;
+    private Cursor cursor;
+    private Ballot.@Nullable ClosedList list;
+    private Beacon.@Nullable Value beacon;
+    private @Nullable String resultHash;
+
+    public LockedBallot(LockedOffer offer, PageSizes sizes) {
+        this.offer = offer;
+        this.sizes = sizes;
+        first = offer.first();
+        records = first.records.ballot();
+        terms = BallotTerms.of(offer.current());
+        var stored = records.progress();
+        step = stored.step();
+        dueAt = stored.dueAt();
+        cursor = stored.cursor();
+        list = stored.list();
+        beacon = stored.beacon();
+        resultHash = stored.resultHash();
+        orders = new BallotOrders(offer, sizes.orders(), stored.unwanted());
+    }
+
+    /// Stores the verified round. Only a published list can get it.
+    public Ballot receive(Beacon.Value round) {
+        if (step == Step.LISTED) {
+            beacon = round;
+            dueAt = terms.drawAt();
+        }
+        return store();
+    }
+
+    /// Looks again later, because the shop has stopped selling.
+    public Ballot postpone() {
+        idle();
+        return store();
+    }
+
+    /// Takes the next step, unless another instance has just taken it.
+    public Ballot handleDue() {
+        if (first.now.isBefore(Objects.requireNonNullElse(dueAt, terms.listClosesAt()))) {
+            return store();
+        }
+        dueAt = first.now;
+        offer.openItem().ifPresent(it -> it.admission.skipClosedDays());
+        switch (step) {
+            case ENTERING -> closeEntries();
+            case LISTING -> writeList();
+            case LISTED -> awaitBeacon();
+            case SCORING -> score();
+            case RANKING -> rank();
+            case ORDERING, TELLING, SERVING -> serve();
+            case DONE -> {}
+        }
+        return store();
+    }
+
+    /// A ballot that has no bottles yet can still be planned anew. Once its list has closed, it is
+    /// drawn even if it is called off, so that the shop cannot hide a result that it dislikes.
+    private void closeEntries() {
+        if (hasEnded()) {
+            begin(Step.DONE);
+        } else if (first.now.isBefore(terms.listClosesAt())) {
+            dueAt = null;
+        } else if (offer.openItem().isEmpty()) {
+            idle();
+        } else {
+            begin(Step.LISTING);
+        }
+    }
+
+    private void writeList() {
+        var file = new BallotFile(first.id, cursor);
+        var entries = records.entries(cursor.after(), sizes.lots());
+        if (entries.isEmpty()) {
+            var quantities = offer.items().stream().map(BallotOrders::unitsOf).toList();
+            file.endList(offer.current(), quantities, records.lottery(), first.now);
+            list = new Ballot.ClosedList(file.lastHash(), first.now, cursor.lines(), quantities);
+            begin(Step.LISTED);
+            dueAt = terms.drawAt();
+        } else {
+            var former = records.whoLeft(customersOf(entries));
+            records.withdraw(former);
+            entries.stream().filter(it -> !former.contains(it.customerId())).forEach(file::addEntry);
+            cursor = new Cursor(0, entries.getLast().person(), 0, 0, file.lines(), file.lastHash());
+        }
+        records.append(BallotFile.Kind.LIST, file.added());
+    }
+
+    private void awaitBeacon() {
+        if (first.now.isBefore(terms.drawAt()) || (terms.beacon() != null && beacon == null)) {
+            idle();
+        } else {
+            begin(Step.SCORING);
+        }
+    }
+
+    private void score() {
+        var entries = records.entries(cursor.after(), sizes.lots());
+        var lottery = records.lottery();
+        var randomness = beacon == null ? "" : beacon.randomness();
+        for (int i = 0; i < offer.items().size(); i++) {
+            var item = offer.items().get(i);
+            List<BallotLot> lots = new ArrayList<>();
+            for (var entry : entries) {
+                int units = entry.units().get(i);
+                if (units > 0 && !entry.excluded()) {
+                    var score = lottery.lotOf(randomness + ":" + item.plan.productId() + ":" + entry.person());
+                    lots.add(new BallotLot(item.id, score, entry.customerId(), units, entry.acceptsFewer(), 0, 0, 0, false, null));
+                }
+            }
+            records.storeLots(lots);
+        }
+        goOnAfter(entries, Step.RANKING);
+    }
+
+    /// The result depends only on the published list, the secret and the beacon.
+    private void rank() {
+        var closed = Objects.requireNonNull(list);
+        var file = new BallotFile(first.id, cursor);
+        if (cursor.item() == offer.items().size()) {
+            file.endResult(closed.hash(), records.lottery(), beacon);
+            resultHash = file.lastHash();
+            begin(Step.ORDERING);
+        } else {
+            rank(offer.items().get(cursor.item()), closed.quantities().get(cursor.item()), file);
+        }
+        records.append(BallotFile.Kind.RESULT, file.added());
+    }
+
+    private void rank(LockedSale item, int quantity, BallotFile file) {
+        var lots = records.lots(item.id, cursor.after(), sizes.lots());
+        var atLimit = orders.whoWonEnough(lots);
+        int place = cursor.place();
+        int won = cursor.won();
+        List<BallotLot> ranked = new ArrayList<>();
+        for (var lot : lots) {
+            int units = atLimit.contains(lot.customerId()) ? 0 : lot.takesOf(quantity - won);
+            ranked.add(lot.ranked(++place, units));
+            if (units > 0) {
+                won += units;
+                file.addWin(item.plan.productId(), ranked.getLast());
+            }
+        }
+        records.storeLots(ranked);
+        cursor =
+                lots.isEmpty()
+                        ? new Cursor(cursor.item() + 1, "", 0, 0, file.lines(), file.lastHash())
+                        : new Cursor(cursor.item(), lots.getLast().score(), place, won, file.lines(), file.lastHash());
+    }
+
+    /// Orders go before the news for the other entrants.
+    private void serve() {
+        if (orders.handOut()) {
+            return;
+        }
+        if (step == Step.ORDERING) {
+            begin(Step.TELLING);
+        } else if (step == Step.TELLING) {
+            tell();
+        } else if (hasEnded()) {
+            begin(Step.DONE);
+        } else {
+            idle();
+        }
+    }
+
+    /// Only one page is sent in each interval, so that no message of an order waits behind many.
+    private void tell() {
+        dueAt = first.now.plus(first.times.returnInterval());
+        if (offer.items().stream().anyMatch(it -> it.records.hasUndecidedOrders())) {
+            return;
+        }
+        var entries = records.entries(cursor.after(), sizes.notices());
+        var skipped = new HashSet<>(records.whoLeft(customersOf(entries)));
+        records.grantedTo(customersOf(entries)).forEach(lot -> skipped.add(lot.customerId()));
+        var wine = offer.items().size() == 1 ? first.wine : null;
+        var until = hasEnded() ? first.now : first.plan.endsAt();
+        for (var entry : entries) {
+            if (!skipped.contains(entry.customerId()) && !isCalledOff(entry)) {
+                first.effects.notices().add(
+                        new QueueEvent.BallotLost(first.id, entry.customerId(), 0, first.plan.name(), until, entry.excluded(), first.now, wine));
+            }
+        }
+        goOnAfter(entries, Step.SERVING);
+    }
+
+    /// A cancellation has a mail of its own.
+    private boolean isCalledOff(BallotEntry entry) {
+        return IntStream.range(0, entry.units().size())
+                .allMatch(i -> entry.units().get(i) == 0 || offer.items().get(i).cancellation != null);
+    }
+
+    private boolean hasEnded() {
+        return offer.items().stream().allMatch(it -> it.status.isOver());
+    }
+
+    private static List<CustomerId> customersOf(List<BallotEntry> entries) {
+        return entries.stream().map(BallotEntry::customerId).toList();
+    }
+
+    private void goOnAfter(List<BallotEntry> page, Step next) {
+        if (page.isEmpty()) {
+            begin(next);
+        } else {
+            cursor = new Cursor(0, page.getLast().person(), 0, 0, 0, "");
+        }
+    }
+
+    private void begin(Step next) {
+        step = next;
+        cursor = START;
+    }
+
+    private void idle() {
+        dueAt = first.now.plus(first.times.returnInterval().multipliedBy(IDLE_INTERVALS));
+    }
+
+    private Ballot store() {
+        var progress = new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unwanted());
+        records.store(progress);
+        return progress;
+    }
+
+    /// How much one transaction handles.
+    public record PageSizes(int lots, int orders, int notices) {}
+}

@@ -1,0 +1,128 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.PackSizes;
+import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotEntryRules;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.Sale;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Changes the entries of ballots. Each change shares the lock that closing the list takes alone,
+/// so it is either in the list or refused.
+@Component
+@Transactional
+public class EnterBallotHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(EnterBallotHandler.class);
+
+    private final Ballots ballots;
+    private final Sales sales;
+    private final Buyers buyers;
+    private final PackSizes packSizes;
+    private final Clock clock;
+
+    EnterBallotHandler(Ballots ballots, Sales sales, Buyers buyers, PackSizes packSizes, Clock clock) {
+        this.ballots = ballots;
+        this.sales = sales;
+        this.buyers = buyers;
+        this.packSizes = packSizes;
+        this.clock = clock;
+    }
+
+    /// Stores entries of one ballot with one commit. Each replaces its customer's earlier one.
+    ///
+    /// @return one for each entry; empty if it was stored
+    public List<Optional<Refusal>> handleAll(List<EnterSale> entries) {
+        var rules = lock(entries.getFirst().offer().id());
+        var offer = rules.offer();
+        var isEligible = eligibility(offer, entries);
+        Map<CustomerId, Ballots.Entrant> accepted = new HashMap<>();
+        List<Optional<Refusal>> answers = new ArrayList<>();
+        for (var request : entries) {
+            var entry = entryOf(request);
+            var refusal =
+                    winesOf(offer).equals(winesOf(request.offer()))
+                            ? rules.whyNot(entry.units(), packSizes::of)
+                            : Refusal.wrongStatus("The wines have just changed; choose again");
+            if (refusal.isEmpty() && !isEligible.test(request)) {
+                refusal = Optional.of(new Refusal.NoShare());
+            }
+            if (refusal.isEmpty()) {
+                var mailbox = request.mailbox() == null ? null : Lottery.hash(offer.id() + ":" + request.mailbox());
+                accepted.put(entry.customerId(), new Ballots.Entrant(entry, mailbox));
+            }
+            answers.add(refusal);
+        }
+        ballots.enter(offer.id(), accepted.values(), rules.now());
+        return answers;
+    }
+
+    public static BallotEntry entryOf(EnterSale request) {
+        var offer = request.offer();
+        return BallotEntry.of(offer.id(), request.customerId(), offer.items().stream().map(request::quantityOf).toList(), request.acceptsFewer());
+    }
+
+    private static List<ProductId> winesOf(Offer offer) {
+        return offer.items().stream().map(it -> it.plan().productId()).toList();
+    }
+
+    /// As in a release, a person can enter only with the account that was theirs at the opening.
+    private Predicate<EnterSale> eligibility(Offer offer, List<EnterSale> entries) {
+        var safeguards = offer.first().plan().safeguards();
+        var opensAt = Collections.min(offer.items().stream().map(Sale::opensAt).toList());
+        var customers = entries.stream().map(EnterSale::customerId).toList();
+        var former = buyers.whoLeft(customers);
+        Set<CustomerId> earlier =
+                safeguards.boughtBefore() == null ? Set.of() : buyers.whoBoughtBefore(offer.first().createdAt(), customers);
+        return it ->
+                it.period().includes(opensAt)
+                        && !former.contains(it.customerId())
+                        && (safeguards.admitsAccount(it.confirmedAt()) || earlier.contains(it.customerId()));
+    }
+
+    public Optional<Refusal> withdraw(SaleId offer, CustomerId customer) {
+        var refusal = lock(offer).whyClosed();
+        if (refusal.isEmpty()) {
+            ballots.recordsOf(offer).withdraw(Set.of(customer));
+        }
+        return refusal;
+    }
+
+    /// Excludes an entry, or takes that back.
+    public Optional<Refusal> setExcluded(SaleId offer, CustomerId customer, boolean isExcluded, String staff) {
+        var refusal = lock(offer).whyNoExclusions();
+        if (refusal.isEmpty()) {
+            ballots.exclude(offer, customer, isExcluded ? staff : null);
+            log.atInfo()
+                    .addKeyValue("saleId", offer)
+                    .addKeyValue("customerId", customer)
+                    .log(isExcluded ? "ballot entry excluded" : "ballot entry admitted again");
+        }
+        return refusal;
+    }
+
+    private BallotEntryRules lock(SaleId offer) {
+        ballots.lockEntries(offer);
+        return new BallotEntryRules(sales.findOffer(offer).orElseThrow(), ballots.recordsOf(offer).progress(), clock.instant());
+    }
+}

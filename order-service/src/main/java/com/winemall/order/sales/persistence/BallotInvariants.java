@@ -1,0 +1,66 @@
+package com.winemall.order.sales.persistence;
+
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Compares ballots with their entries, lots and orders.
+@Configuration(proxyBeanMethods = false)
+class BallotInvariants {
+
+    @Bean
+    Invariant ballotsGrantNoMoreThanTheyMay() {
+        return new Invariant(
+                AuditRule.BALLOT_WITHIN_LIMITS,
+                """
+                with win as (
+                    select lot.*, %s as ordered from ballot_lot lot
+                    where granted > 0 and (:all or offer_id = any(:ids::uuid[])))
+                select win.offer_id, sale.id || ' has ' || quantity || ', its orders ' || sum(ordered)
+                from win join sale on sale.id = win.sale_id
+                group by win.offer_id, sale.id
+                having sum(ordered) > quantity
+                union all
+                select sale.id, sale.id || ': ' || customer_id || ' has won ' || count(*) || ' wines'
+                from win join sale on sale.id = win.offer_id
+                group by sale.id, customer_id
+                having count(*) > (ballot_terms ->> 'winsMax')::integer
+                union all
+                select offer_id, offer_id || ': ' || customer_id || ' has won without a valid entry'
+                from win
+                where not exists (select from ballot_entry entry
+                                  where entry.offer_id = win.offer_id and entry.customer_id = win.customer_id
+                                    and not withdrawn and excluded_by is null)
+                """.formatted(JdbcBallotRecords.UNITS_ORDERED));
+    }
+
+    @Bean
+    Invariant ordersOfBallotsWereWon() {
+        return new Invariant(
+                AuditRule.BALLOT_ORDER_HAS_LOT,
+                """
+                select ordered.id, ordered.id || ' has ' || ordered.quantity || ' of ' || sale.id || ' without a lot for them'
+                from sale join sale_order ordered on ordered.sale_id = sale.id
+                where kind = 'BALLOT' and not is_ended
+                  and (:all or sale.offer_id = any(:ids::uuid[]) or ordered.id = any(:ids::uuid[]))
+                  and not exists (select from ballot_lot lot
+                                  where lot.offer_id = sale.offer_id and lot.customer_id = ordered.customer_id
+                                    and lot.sale_id = sale.id and order_id = ordered.id
+                                    and granted >= ordered.quantity)
+                """);
+    }
+
+    @Bean
+    Invariant noBallotIsForgotten() {
+        return new Invariant(
+                AuditRule.DUE_BALLOT_IS_HANDLED,
+                """
+                select sale.id, sale.id || ' is ' || step || ', and its next step is overdue'
+                from ballot join sale on sale.id = ballot.offer_id
+                where step <> 'DONE' and deleted_at is null
+                  and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz)
+                      < now() - :grace::interval
+                """);
+    }
+}

@@ -1,0 +1,244 @@
+package com.winemall.order.sales.persistence;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.core.Ballot;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotFile;
+import com.winemall.order.sales.core.BallotLot;
+import com.winemall.order.sales.core.BallotRecords;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The rows of one ballot.
+record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buyers buyers)
+        implements BallotRecords {
+
+    static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// The units that the order of a lot keeps from other lots; null without an order.
+    static final String UNITS_ORDERED =
+            """
+            (select case when has_units then coalesce(units_kept, lot.granted) else written_off end
+             from sale_order where sale_order.id = lot.order_id and sale_order.sale_id = lot.sale_id)
+            """;
+
+    /// A download has one part in memory at a time, which is about 50 kB.
+    private static final int LINES_PER_PART = 250;
+
+    @Override
+    public void create() {
+        lotteries.create(offer.value());
+        store(Ballot.NEW);
+    }
+
+    @Override
+    public Lottery lottery() {
+        return lotteries.of(offer.value()).orElseThrow();
+    }
+
+    @Override
+    public Ballot progress() {
+        return sql("select progress from ballot where offer_id = :offer")
+                .query((row, _) -> JSON.readValue(row.getString("progress"), Ballot.class))
+                .single();
+    }
+
+    @Override
+    public void store(Ballot progress) {
+        var dueAt = progress.dueAt();
+        var list = progress.list();
+        sql("""
+        insert into ballot (offer_id, step, due_at, list_closed_at, progress)
+        values (:offer, :step, :due, :closed, :progress::jsonb)
+        on conflict (offer_id) do update
+        set step = excluded.step, due_at = excluded.due_at,
+            list_closed_at = excluded.list_closed_at, progress = excluded.progress
+        """)
+                .param("step", progress.step().name())
+                .param("due", dueAt == null ? null : utc(dueAt))
+                .param("closed", list == null ? null : utc(list.closedAt()))
+                .param("progress", JSON.writeValueAsString(progress))
+                .update();
+    }
+
+    @Override
+    public List<BallotEntry> entries(String afterPerson, int max) {
+        return alongIndex(
+                sql("""
+                select * from ballot_entry
+                where offer_id = :offer and person > :after and not withdrawn
+                order by person limit :max
+                """)
+                        .param("after", afterPerson)
+                        .param("max", max)
+                        .query(JdbcBallotRecords::entry));
+    }
+
+    @Override
+    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
+        return buyers.whoLeft(among);
+    }
+
+    @Override
+    public void withdraw(Set<CustomerId> customers) {
+        for (var customer : customers) {
+            sql("update ballot_entry set withdrawn = true where offer_id = :offer and customer_id = :customer")
+                    .param("customer", customer.value())
+                    .update();
+        }
+    }
+
+    @Override
+    public void append(BallotFile.Kind file, List<String> lines) {
+        for (var part : lines.stream().gather(Gatherers.windowFixed(LINES_PER_PART)).toList()) {
+            sql("""
+            insert into ballot_file (offer_id, file, part, lines)
+            select :offer, :file, coalesce(max(part), 0) + 1, :lines
+            from ballot_file where offer_id = :offer and file = :file
+            """)
+                    .param("file", file.name())
+                    .param("lines", String.join("\n", part) + "\n")
+                    .update();
+        }
+    }
+
+    @Override
+    public void storeLots(List<BallotLot> lots) {
+        sql("""
+        insert into ballot_lot (offer_id, sale_id, score, customer_id, units, accepts_fewer,
+                                place, won, granted, passed, order_id)
+        select :offer, *
+        from unnest(:items::uuid[], :scores::text[], :customers::uuid[], :units::integer[],
+                    :fewer::boolean[], :places::integer[], :won::integer[], :granted::integer[],
+                    :passed::boolean[], :orders::uuid[])
+        on conflict (sale_id, score) do update
+        set place = excluded.place, won = excluded.won, granted = excluded.granted,
+            passed = excluded.passed, order_id = excluded.order_id
+        """)
+                .param("items", texts(lots, BallotLot::itemId))
+                .param("scores", texts(lots, BallotLot::score))
+                .param("customers", texts(lots, BallotLot::customerId))
+                .param("units", texts(lots, BallotLot::units))
+                .param("fewer", texts(lots, BallotLot::acceptsFewer))
+                .param("places", texts(lots, BallotLot::place))
+                .param("won", texts(lots, BallotLot::won))
+                .param("granted", texts(lots, BallotLot::granted))
+                .param("passed", texts(lots, BallotLot::passed))
+                .param("orders", texts(lots, BallotLot::orderId))
+                .update();
+    }
+
+    @Override
+    public List<BallotLot> lots(SaleId item, String afterScore, int max) {
+        return alongIndex(lotsOf(item, "score > :after order by score", max).param("after", afterScore).query(JdbcBallotRecords::lot));
+    }
+
+    @Override
+    public List<BallotLot> waitingLots(SaleId item, int free, int max) {
+        return alongIndex(
+                lotsOf(item, "granted = 0 and not passed and (accepts_fewer or units <= :free) order by score", max)
+                        .param("free", free)
+                        .query(JdbcBallotRecords::lot));
+    }
+
+    @Override
+    public List<BallotLot> grantedTo(Collection<CustomerId> customers) {
+        return sql("select * from ballot_lot where offer_id = :offer and granted > 0 and customer_id = any(:customers::uuid[])")
+                .param("customers", texts(customers, CustomerId::value))
+                .query(JdbcBallotRecords::lot)
+                .list();
+    }
+
+    @Override
+    public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
+        return lotsOf(item, "offer_id = :offer and granted > 0 and order_id is null order by place desc", max)
+                .query(JdbcBallotRecords::lot)
+                .list();
+    }
+
+    @Override
+    public List<CustomerId> winnersWithoutOrder(int max) {
+        return sql("""
+        select customer_id from ballot_lot
+        where offer_id = :offer and granted > 0 and order_id is null
+        group by customer_id order by min(place) limit :max
+        """)
+                .param("max", max)
+                .query((row, _) -> customer(row))
+                .list();
+    }
+
+    @Override
+    public Claims claimsOn(SaleId item) {
+        return sql("""
+        select coalesce(sum(%s), 0)::integer as ordered,
+               coalesce(sum(granted) filter (where order_id is null), 0)::integer as awaiting_orders
+        from ballot_lot lot
+        where offer_id = :offer and sale_id = :item and granted > 0
+        """.formatted(UNITS_ORDERED))
+                .param("item", item.value())
+                .query(Claims.class)
+                .single();
+    }
+
+    private JdbcClient.StatementSpec lotsOf(SaleId item, String which, int max) {
+        return sql("select * from ballot_lot where sale_id = :item and " + which + " limit :max")
+                .param("item", item.value())
+                .param("max", max);
+    }
+
+    /// The rows are newer than the statistics of their table. PostgreSQL therefore expects few of
+    /// them, and would sort all of them for each page.
+    private <T> List<T> alongIndex(JdbcClient.MappedQuerySpec<T> page) {
+        jdbc.sql("set local enable_sort = off").update();
+        var rows = page.list();
+        jdbc.sql("set local enable_sort = default").update();
+        return rows;
+    }
+
+    private JdbcClient.StatementSpec sql(String statement) {
+        return jdbc.sql(statement).param("offer", offer.value());
+    }
+
+    private static CustomerId customer(ResultSet row) throws SQLException {
+        return new CustomerId(row.getObject("customer_id", UUID.class));
+    }
+
+    static BallotEntry entry(ResultSet row, int number) throws SQLException {
+        return new BallotEntry(
+                customer(row),
+                row.getString("person"),
+                List.of((Integer[]) row.getArray("units").getArray()),
+                row.getBoolean("accepts_fewer"),
+                row.getString("excluded_by") != null);
+    }
+
+    static BallotLot lot(ResultSet row, int number) throws SQLException {
+        var order = row.getObject("order_id", UUID.class);
+        return new BallotLot(
+                new SaleId(row.getObject("sale_id", UUID.class)),
+                row.getString("score"),
+                customer(row),
+                row.getInt("units"),
+                row.getBoolean("accepts_fewer"),
+                row.getInt("place"),
+                row.getInt("won"),
+                row.getInt("granted"),
+                row.getBoolean("passed"),
+                order == null ? null : new OrderId(order));
+    }
+}

@@ -1,0 +1,164 @@
+package com.winemall.order.sales.persistence;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotFile;
+import com.winemall.order.sales.core.BallotLot;
+import com.winemall.order.sales.core.BallotRecords;
+import com.winemall.order.sales.core.BallotTerms;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Repository;
+
+@Repository
+class JdbcBallots implements Ballots {
+
+    private final JdbcClient jdbc;
+    private final Lotteries lotteries;
+    private final Buyers buyers;
+
+    JdbcBallots(JdbcClient jdbc, Lotteries lotteries, Buyers buyers) {
+        this.jdbc = jdbc;
+        this.lotteries = lotteries;
+        this.buyers = buyers;
+    }
+
+    @Override
+    public BallotRecords recordsOf(SaleId offer) {
+        return new JdbcBallotRecords(offer, jdbc, lotteries, buyers);
+    }
+
+    @Override
+    public Optional<SaleId> lockDue(Instant now) {
+        return jdbc.sql(
+                        """
+                        select sale.id from ballot join sale on sale.id = ballot.offer_id
+                        where step <> 'DONE' and deleted_at is null
+                          and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
+                        order by ballot.due_at nulls first
+                        limit 1
+                        for no key update of sale skip locked
+                        """)
+                .param("now", utc(now))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .optional();
+    }
+
+    @Override
+    public void lockEntries(SaleId offer) {
+        JdbcSales.lockList(jdbc, "pg_advisory_xact_lock_shared", offer);
+    }
+
+    @Override
+    public Map<SaleId, BallotTerms> awaitingBeacon(Instant now) {
+        return jdbc.sql(
+                        """
+                        select sale.id, ballot_terms from ballot join sale on sale.id = ballot.offer_id
+                        where step = 'LISTED' and deleted_at is null
+                          and (ballot_terms ->> 'drawAt')::timestamptz <= :now
+                          and ballot_terms ->> 'beacon' is not null and progress ->> 'beacon' is null
+                        """)
+                .param("now", utc(now))
+                .query((row, _) -> Map.entry(new SaleId(row.getObject("id", UUID.class)), JdbcBallotRecords.JSON.readValue(row.getString("ballot_terms"), BallotTerms.class)))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// The rows are written in the order of the customers, to avoid deadlocks.
+    @Override
+    public void enter(SaleId offer, Collection<Entrant> entrants, Instant now) {
+        jdbc.sql(
+                        """
+                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox, entered_at)
+                        select :offer, customer_id, person, translate(units, '[]', '{}')::integer[], fewer, mailbox, :now
+                        from unnest(:customers::uuid[], :persons::text[], :units::text[], :fewer::boolean[], :mailboxes::text[])
+                             as entrant (customer_id, person, units, fewer, mailbox)
+                        order by customer_id
+                        on conflict (offer_id, customer_id) do update
+                        set units = excluded.units, accepts_fewer = excluded.accepts_fewer, withdrawn = false,
+                            mailbox = coalesce(ballot_entry.mailbox, excluded.mailbox)
+                        """)
+                .param("offer", offer.value())
+                .param("now", utc(now))
+                .param("customers", texts(entrants, it -> it.entry().customerId()))
+                .param("persons", texts(entrants, it -> it.entry().person()))
+                .param("units", texts(entrants, it -> it.entry().units()))
+                .param("fewer", texts(entrants, it -> it.entry().acceptsFewer()))
+                .param("mailboxes", texts(entrants, Entrant::mailbox))
+                .update();
+    }
+
+    @Override
+    public void exclude(SaleId offer, CustomerId customer, @Nullable String staff) {
+        ofCustomer("update ballot_entry set excluded_by = :staff", offer, customer).param("staff", staff).update();
+    }
+
+    @Override
+    public Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer) {
+        return ofCustomer("select * from (select * from ballot_entry where not withdrawn) as entry", offer, customer)
+                .query(JdbcBallotRecords::entry)
+                .optional();
+    }
+
+    @Override
+    public List<BallotLot> lotsOf(SaleId offer, CustomerId customer) {
+        return ofCustomer("select * from ballot_lot", offer, customer).query(JdbcBallotRecords::lot).list();
+    }
+
+    private JdbcClient.StatementSpec ofCustomer(String statement, SaleId offer, CustomerId customer) {
+        return jdbc.sql(statement + " where offer_id = :offer and customer_id = :customer")
+                .param("offer", offer.value())
+                .param("customer", customer.value());
+    }
+
+    @Override
+    public int countEntries(SaleId offer) {
+        return jdbc.sql("select count(*) from ballot_entry where offer_id = :offer and not withdrawn")
+                .param("offer", offer.value())
+                .query(Integer.class)
+                .single();
+    }
+
+    @Override
+    public Optional<byte[]> part(SaleId offer, BallotFile.Kind file, int number) {
+        return jdbc.sql("select lines from ballot_file where offer_id = :offer and file = :file and part = :part")
+                .param("offer", offer.value())
+                .param("file", file.name())
+                .param("part", number)
+                .query((row, _) -> row.getString("lines").getBytes(StandardCharsets.UTF_8))
+                .optional();
+    }
+
+    /// The hashes of mailboxes are personal data, which an ended ballot no longer needs.
+    @Scheduled(fixedDelay = 10, initialDelay = 10, timeUnit = TimeUnit.MINUTES)
+    void eraseMailboxes() {
+        jdbc.sql(
+                        """
+                        update ballot_entry set mailbox = null
+                        where (offer_id, customer_id) in (
+                            select entry.offer_id, customer_id
+                            from ballot_entry entry
+                            where mailbox is not null
+                              and not exists (select from sale where offer_id = entry.offer_id and status <> 'CLOSED')
+                            limit 10000)
+                        """)
+                .update();
+    }
+}

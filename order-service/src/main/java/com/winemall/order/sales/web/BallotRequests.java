@@ -1,0 +1,140 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.firstcome.batches.EntryApi.Decision;
+import com.winemall.order.sales.web.EntryView.EntryItem;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.core.Ballot;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotLot;
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.entry.EnterBallotHandler;
+import com.winemall.order.sales.entry.EnterSale;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/// A customer's requests to a ballot.
+@Component
+class BallotRequests implements CustomerRequests {
+
+    private final EnterBallotHandler entering;
+    private final Ballots ballots;
+    private final KnownSales known;
+    private final SaleViews views;
+    private final AdmissionReceipts receipts;
+
+    BallotRequests(EnterBallotHandler entering, Ballots ballots, KnownSales known, SaleViews views, AdmissionReceipts receipts) {
+        this.entering = entering;
+        this.ballots = ballots;
+        this.known = known;
+        this.views = views;
+        this.receipts = receipts;
+    }
+
+    List<Decision> enter(List<EnterSale> entries) {
+        var refusals = entering.handleAll(entries);
+        return IntStream.range(0, entries.size())
+                .<Decision>mapToObj(i -> new Decision.Answer(() -> {
+                    var request = entries.get(i);
+                    refusals.get(i).ifPresent(why -> refuse(request.sale(), why));
+                    return ResponseEntity.accepted().body(view(request.offer(), EnterBallotHandler.entryOf(request), Ballot.NEW));
+                }))
+                .toList();
+    }
+
+    @Override
+    public EntryView entryOf(Sale ballot, Caller caller) {
+        return view(known.offer(ballot.id().value()), stored(ballot, caller.id()), ballots.recordsOf(ballot.id()).progress());
+    }
+
+    String receiptOf(Sale ballot, Caller caller) {
+        return receipt(known.offer(ballot.id().value()), stored(ballot, caller.id()));
+    }
+
+    /// @throws ProblemException if the customer has no entry
+    BallotEntry stored(Sale ballot, CustomerId customer) {
+        return ballots.entryOf(ballot.id(), customer)
+                .orElseThrow(() -> new ProblemException(SaleProblem.ENTRY_NOT_FOUND, "The entry does not exist, or was withdrawn"));
+    }
+
+    /// An exclusion is shown once it is final.
+    private EntryView view(Offer offer, BallotEntry entry, Ballot progress) {
+        List<BallotLot> lots = progress.hasBeenDrawn() ? ballots.lotsOf(offer.id(), entry.customerId()) : List.of();
+        var items =
+                IntStream.range(0, entry.units().size())
+                        .filter(i -> entry.units().get(i) > 0)
+                        .mapToObj(i -> item(offer.items().get(i), entry.units().get(i), lots))
+                        .toList();
+        var newest = lots.stream().flatMap(it -> Stream.ofNullable(it.orderId())).max(Comparator.comparing(OrderId::value));
+        var withoutOrder = progress.hasBeenDrawn() ? EntryView.Outcome.WAITING : EntryView.Outcome.IN_LOTTERY;
+        return new EntryView(
+                newest.isPresent() ? EntryView.Outcome.ADMITTED : withoutOrder,
+                newest.orElse(null),
+                null,
+                null,
+                null,
+                null,
+                null,
+                BallotTerms.of(offer).drawAt(),
+                receipt(offer, entry),
+                items,
+                entry.acceptsFewer(),
+                entry.excluded() && progress.list() != null ? Boolean.TRUE : null);
+    }
+
+    private static EntryItem item(Sale item, int units, List<BallotLot> lots) {
+        var wine = item.plan().productId();
+        return lots.stream()
+                .filter(it -> it.itemId().equals(item.id()))
+                .map(it -> new EntryItem(wine, units, null, it.place(), it.orderId() == null ? 0 : it.granted(), it.orderId()))
+                .findAny()
+                .orElseGet(() -> EntryItem.of(wine, units, null));
+    }
+
+    private String receipt(Offer offer, BallotEntry entry) {
+        return receipts.ballotReceipt(offer.id().value(), entry.customerId().value(), BallotTerms.of(offer).drawAt(), entry.units(), entry.acceptsFewer());
+    }
+
+    @Override
+    public void leave(Sale ballot, Caller caller) {
+        entering.withdraw(ballot.id(), caller.id()).ifPresent(why -> refuse(ballot, why));
+    }
+
+    @Override
+    public OwnWish wishOf(Sale ballot, Caller caller) {
+        return new OwnWish(0, null, null);
+    }
+
+    @Override
+    public void wish(Sale ballot, Caller caller, int quantity) {
+        refuse(ballot, new Refusal.WrongStatus("A ballot takes no wishes"));
+    }
+
+    @Override
+    public void withdrawWish(Sale ballot, Caller caller) {
+        wish(ballot, caller, 0);
+    }
+
+    void refuse(Sale ballot, Refusal why) {
+        throw switch (why) {
+            case Refusal.NotOpen(var startsAt) ->
+                    new ProblemException(SaleProblem.EVENT_NOT_OPEN, "The ballot takes no entries for one of these wines yet", Map.of("startsAt", startsAt));
+            case Refusal.Ended _ ->
+                    new ProblemException(SaleProblem.EVENT_CLOSED, "The time for entries has ended, or one of these wines was called off");
+            case Refusal.NoShare _ -> SaleEntries.ineligible();
+            default -> views.problem(ballot, why);
+        };
+    }
+}

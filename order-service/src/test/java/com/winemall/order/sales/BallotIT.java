@@ -1,0 +1,157 @@
+package com.winemall.order.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.awaitility.Awaitility.await;
+
+import org.junit.jupiter.api.Tag;
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.test.TestTopic;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// A ballot from its first entry to the next lot, in the real tables.
+@OrderServiceTest
+@Tag("slow")
+class BallotIT {
+
+    private final JdbcClient jdbc;
+    private final HeldBeacon beacon;
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+    @AutoClose private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
+
+    BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon) {
+        this.jdbc = jdbc;
+        this.beacon = beacon;
+        shop = new Shop(port);
+        merchant = new Merchant(shop.admin, jdbc);
+    }
+
+    @Test
+    void the_list_closes_before_the_beacon_and_unpaid_bottles_go_to_the_next_lot(@TempDir Path directory) throws Exception {
+        var second = new ProductId(UUID.randomUUID());
+        merchant.warehouse.has(second, 1);
+        var both = "{\"items\":[{\"productId\":\"%s\",\"quantity\":1},{\"productId\":\"%s\",\"quantity\":1}]}".formatted(merchant.wine, second);
+        var ballot = merchant.created(plan().ballot(true));
+        var path = "/api/events/" + ballot;
+        merchant.change(ballot, both).expect(200);
+        shop.customer.post(path + "/entries").assertProblem(409, "EVENT_NOT_OPEN");
+        merchant.command(ballot, "open").expect(200);
+        var entrants = Stream.generate(shop::newCustomer).limit(3).toList();
+        for (var entrant : entrants) {
+            await().until(() -> entrant.post(path + "/entries", both).status() == 202);
+        }
+        var excluded = shop.customer;
+        var exclusion = path + "/exclusions/" + excluded.id();
+        shop.admin.put(exclusion, "").expect(404);
+        excluded.post(path + "/entries", both).expect(202);
+        shop.admin.put(exclusion, "").expect(204);
+        excluded.delete(exclusion).expect(403);
+        excluded.delete(path + "/entries/me").expect(204);
+        excluded.get(path + "/entries/me").expect(404);
+        excluded.post(path + "/entries").expect(202);
+        shop.visitor.get(path + "/lots").expect(409);
+
+        merchant.reach(ballot, "listClosesAt");
+        await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
+
+        var list = shop.visitor.get(path + "/lots").expect(200);
+        assertThat(list.content()).hasLineCount(5).containsOnlyOnce("[1,0],\"acceptsFewer\":false,\"state\":\"EXCLUDED\"");
+        assertThat(list.header("Cache-Control")).contains("public");
+        shop.visitor.with("If-None-Match", list.header("ETag")).get(path + "/lots").expect(304);
+        excluded.delete(path + "/entries/me").assertProblem(409, "EVENT_CLOSED");
+        shop.admin.delete(exclusion).expect(409);
+
+        merchant.reach(ballot, "drawAt");
+        await().until(() -> merchant.stageOf(ballot), "AWAITING_BEACON"::equals);
+        shop.visitor.get(path + "/admissions").expect(409);
+        beacon.publish();
+        await().until(() -> merchant.stageOf(ballot), "DRAWN"::equals);
+
+        var byOutcome = entrants.stream().collect(Collectors.groupingBy(it -> it.get(path + "/entries/me").text("outcome")));
+        assertThat(byOutcome.get("ADMITTED")).hasSize(2);
+        var loser = byOutcome.get("WAITING").getFirst();
+        var result = shop.visitor.get(path + "/admissions").expect(200).content();
+        Files.writeString(directory.resolve("lots.ndjson"), list.content());
+        var verifier = new LogVerifier(directory, ballot, shop.visitor.get("/api/events/receipt-keys").content());
+        System.out.println("VERIFIER " + verifier.verify(result, loser.get(path + "/lots/me").text("receipt")));
+
+        var orders = shop.saga.await(2, OrderEvent.OrderPlaced.class, it -> ballot.equals(it.saleId()));
+        for (var order : orders) {
+            var wine = order.lines().getFirst().productId();
+            shop.saga.accept(order.orderId(), new PricedLine(wine, LocalizedText.of("Rare"), 9_000, 1), Shop.WINDOW);
+        }
+        assertThat(notices.await(2, it -> it.saleId().equals(ballot))).extracting(QueueEvent::customerId).containsExactlyInAnyOrder(loser.id(), excluded.id());
+        merchant.command(ballot, "pause").expect(404);
+
+        var given = orders.getFirst();
+        shop.as(given.customerId()).post(given.orderId(), "cancellation").expect(202);
+        shop.saga.cancel(given.orderId(), CancelReason.CUSTOMER_REQUEST);
+        await().until(() -> loser.get(path + "/entries/me").text("outcome"), "ADMITTED"::equals);
+
+        assertThat(shop.visitor.get(path + "/admissions").content()).isEqualTo(result);
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains("BALLOT"));
+        var forgery = "update ballot_entry set withdrawn = not withdrawn where customer_id = ?";
+        jdbc.sql(forgery).param(loser.id().value()).update();
+        var broken = shop.brokenChecks();
+        jdbc.sql(forgery).param(loser.id().value()).update();
+        assertThat(broken).anyMatch(it -> it.contains("BALLOT_WITHIN_LIMITS"));
+    }
+
+    @Test
+    void each_entry_around_the_closing_is_in_the_list_or_was_refused() {
+        var ballot = merchant.opened(plan().ballot(false));
+        var path = "/api/events/" + ballot;
+        shop.customer.post(path + "/entries").expect(202);
+        merchant.reach(ballot, "listClosesAt");
+
+        var accepted =
+                Concurrently.atOnce(
+                        4,
+                        _ -> Stream.generate(() -> shop.newCustomer().post(path + "/entries")).takeWhile(it -> it.status() == 202).count());
+
+        await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
+        assertThat(merchant.view(ballot).body().at("/ballot/entries").asLong()).isEqualTo(accepted.stream().reduce(1L, Long::sum));
+    }
+
+    @Test
+    void a_ballot_with_entrants_ends_early_only_by_telling_them() {
+        var ballot = merchant.opened(plan().ballot(false));
+        var path = "/api/events/" + ballot;
+        shop.customer.post(path + "/entries").expect(202);
+
+        merchant.command(ballot, "close").assertProblem(409, "WRONG_STATUS");
+        merchant.delete(ballot).assertProblem(409, "EVENT_HAS_CUSTOMERS");
+        shop.admin.post(path + "/cancellation", "{\"message\":\"Corked.\"}").expect(202);
+
+        assertThat(notices.await(1, it -> it.customerId().equals(shop.customer.id()))).hasOnlyElementsOfType(QueueEvent.SaleCalledOff.class);
+    }
+
+    @Test
+    void plans_and_entries_are_checked() {
+        assertThat(shop.admin.post("/api/events", plan().ballot(false).waitingLine().json()).invalidField()).isEqualTo("kind");
+        assertThat(shop.admin.post("/api/events", plan().ballot(false).endsAt(Instant.now().plusSeconds(800)).json()).invalidField()).isEqualTo("ballot.drawAt");
+        var path = "/api/events/" + merchant.opened(plan().ballot(false).safeguard("boughtBefore", true));
+
+        assertThat(shop.customer.post(path + "/entries", "{\"quantity\":2}").invalidField()).isEqualTo("quantity");
+        assertThat(shop.customer.post(path + "/entries").code()).isEqualTo("INELIGIBLE");
+    }
+}

@@ -1,0 +1,117 @@
+package com.winemall.order.sales.core;
+
+import java.util.NavigableMap;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.Lottery;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The tables of a ballot in memory.
+final class StoredBallot implements BallotRecords {
+
+    final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
+    final NavigableMap<String, BallotLot> lots = new TreeMap<>();
+    final Set<CustomerId> former = new HashSet<>();
+    final List<String> list = new ArrayList<>();
+    final List<String> result = new ArrayList<>();
+
+    private final ToIntFunction<BallotLot> unitsInOrder;
+    private Ballot progress = Ballot.NEW;
+    int created;
+
+    /// @param unitsInOrder the units that the order of a lot still has
+    StoredBallot(ToIntFunction<BallotLot> unitsInOrder) {
+        this.unitsInOrder = unitsInOrder;
+    }
+
+    @Override
+    public void create() {
+        created++;
+    }
+
+    @Override
+    public Lottery lottery() {
+        return new Lottery("5e".repeat(32));
+    }
+
+    @Override
+    public Ballot progress() {
+        return progress;
+    }
+
+    @Override
+    public void store(Ballot next) {
+        progress = next;
+    }
+
+    @Override
+    public List<BallotEntry> entries(String afterPerson, int max) {
+        return entries.tailMap(afterPerson, false).values().stream().limit(max).toList();
+    }
+
+    @Override
+    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
+        return among.stream().filter(former::contains).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void withdraw(Set<CustomerId> customers) {
+        entries.values().removeIf(it -> customers.contains(it.customerId()));
+    }
+
+    @Override
+    public void append(BallotFile.Kind file, List<String> lines) {
+        (file == BallotFile.Kind.LIST ? list : result).addAll(lines);
+    }
+
+    @Override
+    public void storeLots(List<BallotLot> changed) {
+        changed.forEach(it -> lots.put(it.score(), it));
+    }
+
+    @Override
+    public List<BallotLot> lots(SaleId item, String afterScore, int max) {
+        return of(item).filter(it -> it.score().compareTo(afterScore) > 0).limit(max).toList();
+    }
+
+    @Override
+    public List<BallotLot> waitingLots(SaleId item, int free, int max) {
+        return of(item).filter(it -> it.granted() == 0 && !it.passed() && (it.acceptsFewer() || it.units() <= free)).limit(max).toList();
+    }
+
+    @Override
+    public List<BallotLot> grantedTo(Collection<CustomerId> customers) {
+        return lots.values().stream().filter(it -> it.granted() > 0 && customers.contains(it.customerId())).toList();
+    }
+
+    @Override
+    public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
+        return of(item).filter(StoredBallot::awaitsOrder).toList().reversed().stream().limit(max).toList();
+    }
+
+    @Override
+    public List<CustomerId> winnersWithoutOrder(int max) {
+        return lots.values().stream().filter(StoredBallot::awaitsOrder).map(BallotLot::customerId).distinct().limit(max).toList();
+    }
+
+    @Override
+    public Claims claimsOn(SaleId item) {
+        return new Claims(of(item).filter(it -> it.orderId() != null).mapToInt(unitsInOrder).sum(), of(item).filter(StoredBallot::awaitsOrder).mapToInt(BallotLot::granted).sum());
+    }
+
+    Stream<BallotLot> of(SaleId item) {
+        return lots.values().stream().filter(it -> it.itemId().equals(item));
+    }
+
+    private static boolean awaitsOrder(BallotLot lot) {
+        return lot.granted() > 0 && lot.orderId() == null;
+    }
+}
