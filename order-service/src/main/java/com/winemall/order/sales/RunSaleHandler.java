@@ -137,13 +137,7 @@ public class RunSaleHandler {
         return offerCommand(
                 id,
                 "sale closed by an operator",
-                locked -> {
-                    var refusal = locked.items().stream().flatMap(it -> it.whyNotClosed().stream()).findFirst();
-                    if (refusal.isEmpty()) {
-                        locked.rules().close();
-                    }
-                    return refusal;
-                });
+                locked -> locked.rules().close());
     }
 
     /// Cancels a sale, and returns as soon as the sale is closed. The timer cancels its orders

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import com.winemall.order.Concurrently;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A ballot from its first entry to the next lot, in the real tables.

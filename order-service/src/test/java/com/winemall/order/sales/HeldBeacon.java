@@ -5,6 +5,7 @@ import com.winemall.order.sales.core.Beacon;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.Optional;
 
 /// A beacon that has a round only when a test has published it.

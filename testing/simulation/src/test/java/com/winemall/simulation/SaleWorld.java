@@ -50,8 +50,12 @@ import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.Share;
 import java.util.function.Supplier;
+import com.winemall.order.sales.core.BallotStage;
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.OfferRules;
 
-/// One simulated release or allocation of one to three wines, with one seed. Customers enter, wish, pay, cancel or sleep.
+/// One simulated release, allocation or ballot of one to three wines, with one seed. Customers enter, wish, pay, cancel or sleep.
 /// The merchant changes, shrinks, closes, cancels or deletes the sale, and strangers order the same
 /// wine, during all kinds of failures.
 final class SaleWorld {
@@ -103,14 +107,15 @@ final class SaleWorld {
         var end = START.plusSeconds(60 + random.nextInt(120));
         int minimum = random.nextInt(4) == 0 ? 2 + random.nextInt(3) : 0;
         int wines = 1 + random.nextInt(3);
+        var ballot = kind == SaleKind.BALLOT ? planBallot(start) : null;
         List<Sale> items = new ArrayList<>();
         for (int i = 0; i < wines; i++) {
             var wine = new ProductId(new UUID(0, 1 + i));
             stock.add(wine, "Wine " + i, SimulatedStock.PRICE, 1, 4 + random.nextInt(10));
             var plan =
-                    new SalePlan("Spring", wine, 3 + random.nextInt(6), null, start, end, 3, false, null, List.of(), null, Safeguards.NONE, null, List.of(), minimum, null);
+                    new SalePlan("Spring", wine, 3 + random.nextInt(6), null, start, end, 3, false, null, List.of(), null, Safeguards.NONE, null, List.of(), minimum, ballot);
             var leftover =
-                    kind == SaleKind.RELEASE || random.nextBoolean()
+                    kind != SaleKind.ALLOCATION || random.nextBoolean()
                             ? Leftover.FOR_SALE
                             : new Leftover(Leftover.Destination.STAFF, null);
             var id = i == 0 ? EVENT : new SaleId(new UUID(1, i));
@@ -119,11 +124,33 @@ final class SaleWorld {
         return new Offer(items);
     }
 
+    private BallotTerms planBallot(Instant start) {
+        var round = random.nextBoolean() ? new Beacon.Round("c4", "ab", "test", 0, 3, 7) : null;
+        var winsMax = random.nextBoolean() ? Integer.valueOf(1 + random.nextInt(2)) : null;
+        return new BallotTerms(start.plusSeconds(30), start.plusSeconds(32), start.plusSeconds(35), winsMax, round);
+    }
+
+    private void theBeaconAnswers() {
+        if (sale.isBallotRunning() && !sale.ballot.progress().hasBeenDrawn()) {
+            if (sale.ballot.progress().stage(sale.offer(), orders.now()) == BallotStage.AWAITING_BEACON) {
+                network.act(() -> sale.changeBallot(it -> it.receive(new Beacon.Value(7, Long.toHexString(random.nextLong()), "51"))));
+            }
+            network.after(TICK, this::theBeaconAnswers);
+        }
+    }
+
     /// @return what has happened to the sale and its orders
     /// @throws Violation if an invariant is broken
     Set<String> live() {
 
-        if (!sale.current().isRelease()) {
+        if (sale.current().isBallot()) {
+            for (int i = 0; i < 10; i++) {
+                var customer = customer(i);
+                network.at(START.plus(network.some(60_000)), () -> network.act(() -> inABallot(anyItem(), customer, 1 + random.nextInt(3))));
+            }
+            network.at(START.plus(network.some(150_000)), this::theBeaconAnswers);
+        }
+        if (sale.current().isAllocation()) {
             network.act(() -> sale.changeOffer(this::changeTheList));
         }
         if (random.nextInt(3) == 0) {
@@ -155,6 +182,9 @@ final class SaleWorld {
         sale.items().forEach(this::nothingIsLost);
         sale.items().forEach(this::everybodyWasTold);
         sale.items().forEach(this::aCancellationLeavesNothing);
+        if (sale.current().isBallot()) {
+            new BallotLaws(sale).check();
+        }
         return happened();
     }
 
@@ -174,6 +204,9 @@ final class SaleWorld {
         }
         if (sale.current().deletedAt() != null) {
             happened.add("deleted");
+        }
+        if (sale.ballot.lots.values().stream().anyMatch(it -> it.won() == 0 && it.orderId() != null)) {
+            happened.add("next lot");
         }
         if (!writtenOff.isEmpty()) {
             happened.add("written off");
@@ -209,6 +242,7 @@ final class SaleWorld {
     private boolean isOver() {
         return sale.offer().items().stream()
                         .allMatch(it -> it.status() == SaleStatus.CLOSED && (it.cancellation() == null || it.cancellation().isFinished()))
+                && !sale.isBallotRunning()
                 && orders.isSettled()
                 && orchestrator.sagas().stream().allMatch(Saga::isEnded);
     }
@@ -225,9 +259,11 @@ final class SaleWorld {
             case 4 -> sale.change(item, it -> shrink(it, quantity));
             case 5, 6, 7 -> cancelOneUnit(item);
             default ->
-                    sale.current().isRelease()
-                            ? inARelease(item, customer, quantity)
-                            : inAnAllocation(item, customer, quantity);
+                    switch (sale.current().kind()) {
+                        case RELEASE -> inARelease(item, customer, quantity);
+                        case ALLOCATION -> inAnAllocation(item, customer, quantity);
+                        case BALLOT -> inABallot(item, customer, quantity);
+                    };
         };
     }
 
@@ -260,6 +296,13 @@ final class SaleWorld {
                 : sale.pool.enter(customer, withOtherWines(item, quantity), random.nextBoolean());
     }
 
+    private Following inABallot(SimulatedItem item, CustomerId customer, int quantity) {
+        var wanted = withOtherWines(item, quantity);
+        return random.nextInt(8) == 0
+                ? sale.withdrawFromBallot(customer)
+                : sale.enterBallot(customer, sale.items().stream().map(it -> wanted.getOrDefault(it.id(), 0)).toList(), random.nextBoolean());
+    }
+
     private Following inAnAllocation(SimulatedItem item, CustomerId customer, int quantity) {
         return switch (random.nextInt(16)) {
             case 0, 1 -> sale.changeOffer(this::changeTheList);
@@ -274,7 +317,7 @@ final class SaleWorld {
         return switch (random.nextInt(4)) {
             case 0 -> {
                 isClosedEarly = true;
-                yield sale.changeOffer(it -> it.rules().close());
+                yield sale.command(OfferRules::close);
             }
             case 1 -> sale.command(it -> it.delete(STAFF));
             default -> sale.changeOffer(it -> it.rules().cancel(CORKED));
@@ -302,7 +345,7 @@ final class SaleWorld {
     }
 
     private static SalePlan extended(SalePlan it, int moreUnits) {
-        return new SalePlan(it.name(), it.productId(), it.quantity() + moreUnits, it.price(), it.startsAt(), it.endsAt().plusSeconds(10), it.perCustomer(), false, null, List.of(), null, Safeguards.NONE, null, List.of(), it.minimumBottles(), null);
+        return new SalePlan(it.name(), it.productId(), it.quantity() + moreUnits, it.price(), it.startsAt(), it.endsAt().plusSeconds(10), it.perCustomer(), false, null, List.of(), null, Safeguards.NONE, null, List.of(), it.minimumBottles(), it.ballot());
     }
 
     /// Bottles break, or the merchant wants them for the shelf.
@@ -550,7 +593,7 @@ final class SaleWorld {
         };
     }
 
-    private static void require(boolean holds, String otherwise) {
+    static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new Violation(otherwise);
         }

@@ -29,6 +29,7 @@ import com.winemall.simulation.SimulatedService.Following;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.core.LineItem;
 import java.util.stream.Stream;
+import com.winemall.order.sales.core.BallotEntry;
 
 /// The rows of one wine of a [SimulatedSale].
 final class SimulatedItem implements SaleRecords {
@@ -38,9 +39,11 @@ final class SimulatedItem implements SaleRecords {
     private final Map<CustomerId, Share> shares = new LinkedHashMap<>();
     private final Map<CustomerId, Wish> wishes = new LinkedHashMap<>();
     private final Set<CustomerId> hadTheirTurn = new HashSet<>();
+    private final SimulatedBallot ballot;
     private Sale sale;
 
-    SimulatedItem(SimulatedOrders orders, Sale planned) {
+    SimulatedItem(SimulatedOrders orders, Sale planned, SimulatedBallot ballot) {
+        this.ballot = ballot;
         this.orders = orders;
         this.sale = planned;
     }
@@ -92,18 +95,18 @@ final class SimulatedItem implements SaleRecords {
 
     @Override
     public SimulatedBallot ballot() {
-        throw new Violation("this sale is no ballot");
+        return ballot;
     }
 
     @Override
     public boolean hasCustomers() {
-        return !orders().isEmpty();
+        return !orders().isEmpty() || !ballot.entries.isEmpty();
     }
 
     @Override
     public List<CustomerId> participants(UUID after, int max) {
         return Stream.concat(
-                        orders().stream().map(Order::customerId),
+                        Stream.concat(orders().stream().map(Order::customerId), entrants()),
                         shares.keySet().stream().filter(_ -> sale.offers().sentAt() != null))
                 .distinct()
                 .sorted()
@@ -184,6 +187,15 @@ final class SimulatedItem implements SaleRecords {
                 .filter(it -> state(it) != Draw.State.ENDED)
                 .mapToInt(this::unitsOf)
                 .sum();
+    }
+
+    Stream<CustomerId> entrants() {
+        return ballot.entries.values().stream().filter(it -> it.units().get(sale.item().position()) > 0).map(BallotEntry::customerId);
+    }
+
+    int unitsInOrder(OrderId id) {
+        var order = orders.get(id);
+        return state(order) == Draw.State.ENDED ? 0 : unitsOf(order);
     }
 
     /// Returns the units that the sale counts for an order.

@@ -26,6 +26,13 @@ import com.winemall.order.sales.core.OfferRules;
 import com.winemall.order.sales.core.Refusal;
 import java.util.Optional;
 import java.util.stream.Stream;
+import com.winemall.order.sales.core.Ballot;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotEntryRules;
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.LockedBallot;
+import java.util.Objects;
+import java.util.Set;
 
 /// The tables and the timer of one offer, around the real [LockedOffer] and [LockedShare]. They are
 /// in the database of the [SimulatedOrders].
@@ -39,6 +46,12 @@ final class SimulatedSale implements SimulatedService {
                     Duration.ofSeconds(8),
                     Duration.ofSeconds(1));
 
+    /// Small pages give each step of a ballot several transactions.
+    private static final LockedBallot.PageSizes PAGES = new LockedBallot.PageSizes(3, 2, 2);
+
+    private static final int BALLOT_STEPS_PER_TICK = 3;
+
+    final SimulatedBallot ballot = new SimulatedBallot(lot -> item(lot.itemId()).unitsInOrder(lot.orderId()));
     final SimulatedPool pool;
 
     private final Network network;
@@ -59,7 +72,7 @@ final class SimulatedSale implements SimulatedService {
         this.network = network;
         this.orders = orders;
         this.stock = stock;
-        this.items = planned.items().stream().map(it -> new SimulatedItem(orders, it)).toList();
+        this.items = planned.items().stream().map(it -> new SimulatedItem(orders, it, ballot)).toList();
         this.observer = observer;
         this.pool = new SimulatedPool(orders, this);
     }
@@ -81,7 +94,44 @@ final class SimulatedSale implements SimulatedService {
         for (int i = 0; i < items.size() && items.stream().anyMatch(this::isDue); i++) {
             following.and(changeOffer(LockedOffer::handleDue));
         }
+        for (int i = 0; i < BALLOT_STEPS_PER_TICK && isBallotDue(); i++) {
+            following.and(changeBallot(LockedBallot::handleDue));
+        }
         return following;
+    }
+
+    boolean isBallotRunning() {
+        return current().isBallot() && current().deletedAt() == null && ballot.progress().step() != Ballot.Step.DONE;
+    }
+
+    private boolean isBallotDue() {
+        return isBallotRunning()
+                && !orders.now().isBefore(Objects.requireNonNullElse(ballot.progress().dueAt(), BallotTerms.of(offer()).listClosesAt()));
+    }
+
+    /// As `BallotTimer`.
+    Following changeBallot(Consumer<LockedBallot> rule) {
+        return changeOffer(offer -> rule.accept(new LockedBallot(offer, PAGES)));
+    }
+
+    /// As `EnterBallotHandler`.
+    Following enterBallot(CustomerId customer, List<Integer> units, boolean acceptsFewer) {
+        if (entryRules().whyNot(units, _ -> 1).isEmpty()) {
+            var entry = BallotEntry.of(current().id(), customer, units, acceptsFewer);
+            ballot.entries.put(entry.person(), entry);
+        }
+        return Following.nothing();
+    }
+
+    Following withdrawFromBallot(CustomerId customer) {
+        if (entryRules().whyClosed().isEmpty()) {
+            ballot.withdraw(Set.of(customer));
+        }
+        return Following.nothing();
+    }
+
+    private BallotEntryRules entryRules() {
+        return new BallotEntryRules(offer(), ballot.progress(), orders.now());
     }
 
     private boolean isDue(SimulatedItem item) {

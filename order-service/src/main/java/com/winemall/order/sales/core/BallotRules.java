@@ -48,6 +48,9 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
     @Override
     public void skipClosedDays() {
         var drawAt = Objects.requireNonNull(sale.plan.ballot()).drawAt();
+        if (sale.now.isBefore(drawAt)) {
+            return;
+        }
         var closed = sale.context.closedDays();
         var since = Objects.requireNonNullElse(sale.offers.countFrom(), drawAt);
         var offers = closed.lastEnd().isAfter(since) ? new Sale.Offers(null, false, 0, closed.lastEnd()) : sale.offers;

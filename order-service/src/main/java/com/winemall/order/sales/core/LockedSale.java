@@ -122,11 +122,6 @@ public final class LockedSale {
         return refusal;
     }
 
-    /// Returns why an operator cannot [#close] the sale.
-    public Optional<Refusal> whyNotClosed() {
-        return admission.whyNotClosed();
-    }
-
     /// Admits no more customers. Those who were admitted keep their orders. Closing a closed sale
     /// asks product-service again, which lets an operator free units that it has kept by mistake.
     public void close() {

@@ -93,10 +93,14 @@ public record OfferRules(LockedOffer offer) {
         return each(running(), LockedSale::open);
     }
 
-    public void close() {
-        var leading = running().getFirst();
-        offer.items().forEach(LockedSale::close);
-        shareTermsOf(leading);
+    public Optional<Refusal> close() {
+        var refusal = offer.items().stream().flatMap(it -> it.admission.whyNotClosed().stream()).findFirst();
+        if (refusal.isEmpty()) {
+            var leading = running().getFirst();
+            offer.items().forEach(LockedSale::close);
+            shareTermsOf(leading);
+        }
+        return refusal;
     }
 
     public void cancel(String message) {
