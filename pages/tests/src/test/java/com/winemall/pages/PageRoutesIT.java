@@ -202,6 +202,18 @@ class PageRoutesIT {
                 .contains("/api/stores");
     }
 
+    @Test
+    void the_document_of_an_offer_has_its_name_and_all_its_wines() throws Exception {
+        shop.open();
+        shop.offers.add(FakeOffers.RELEASE, Duration.ofHours(1));
+
+        var document = text(get("/events/" + FakeOffers.RELEASE, "Accept", BROWSER));
+
+        assertThat(document).containsPattern("<title>[^<]*The winter cellar");
+        assertThat(answersIn(document).propertyNames())
+                .containsAll(FakeOffers.WINES.stream().map(it -> "/api/products/" + it).toList());
+    }
+
     static JsonNode answersIn(String document) {
         var element = Pattern.compile("id=\"answers\"[^>]*>(.*?)</script>").matcher(document);
         return JsonMapper.shared().readTree(element.results().findFirst().orElseThrow().group(1));

@@ -57,7 +57,8 @@ class JdbcWishes implements Wishes {
                         """
                         select exists (
                             select from sale_order
-                            where sale_id = :release and customer_id = :customer and not is_ended)
+                            where sale_id = :release and customer_id = :customer
+                              and quantity > 0 and not is_ended)
                         """)
                 .param("release", release.value())
                 .param("customer", customer.value())
@@ -142,7 +143,8 @@ class JdbcWishes implements Wishes {
                         and order_id is null and not considered
                         and exists (select from sale_order
                                     where sale_order.sale_id = wish.sale_id
-                                      and sale_order.customer_id = wish.customer_id and not is_ended)
+                                      and sale_order.customer_id = wish.customer_id
+                                      and sale_order.quantity > 0 and not is_ended)
                         order by id
                         limit :max
                         for update

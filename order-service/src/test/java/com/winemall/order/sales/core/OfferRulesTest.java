@@ -1,0 +1,141 @@
+package com.winemall.order.sales.core;
+
+import static com.winemall.order.sales.core.SaleStatus.ALLOTTING;
+import static com.winemall.order.sales.core.SaleStatus.CLOSING;
+import static com.winemall.order.sales.core.SaleStatus.OPEN;
+import static com.winemall.order.sales.core.SaleStatus.RETURNING;
+import static com.winemall.order.sales.core.StoredSale.END;
+import static com.winemall.order.sales.core.StoredSale.ID;
+import static com.winemall.order.sales.core.StoredSale.KIM;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
+import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class OfferRulesTest {
+
+    private static final SalePlan RED = wine(1);
+    private static final SalePlan WHITE = wine(2);
+    private static final SalePlan SWEET = wine(3);
+
+    private StoredSale stored;
+    private LockedOffer offer;
+
+    @Test
+    void a_wine_keeps_its_item_when_an_earlier_one_is_removed() {
+        plan(SaleKind.RELEASE, RED, WHITE, SWEET);
+        var white = offer.items().get(1);
+        var sweet = offer.items().get(2);
+
+        assertThat(replan(RED, SWEET)).isEmpty();
+
+        assertThat(offer.current().items()).extracting(Sale::id).containsExactly(ID, sweet.id);
+        assertThat(sweet.item).isEqualTo(new Sale.Item(ID, 1));
+        assertThat(white.status).isEqualTo(RETURNING);
+        assertThat(Offer.of(offer.toStore().stream().map(LockedSale::current).toList())).extracting(Offer::isRemovedItem).containsExactly(true, false);
+    }
+
+    @Test
+    void a_wine_that_is_to_get_the_rest_of_an_allocation_stays() {
+        plan(SaleKind.RELEASE, RED, WHITE);
+        stored.isTransferTarget = true;
+
+        assertThat(replan(SWEET, WHITE)).contains(new Refusal.IsTransferTarget());
+        assertThat(offer.rules().delete(STAFF)).contains(new Refusal.IsTransferTarget());
+        assertThat(replan(RED)).contains(new Refusal.IsTransferTarget());
+    }
+
+    @Test
+    void no_wine_gets_a_new_end_while_one_waits_for_more_units() {
+        open(SaleKind.RELEASE);
+
+        assertThat(replan(longer(RED), longer(WHITE).withQuantity(9))).isEmpty();
+
+        assertThat(offer.items()).extracting(it -> it.plan).containsExactly(RED, WHITE);
+        assertThat(offer.items()).extracting(it -> it.growsTo).containsExactly(null, 9);
+        assertThat(replan(RED)).containsInstanceOf(Refusal.WrongStatus.class);
+    }
+
+    @Test
+    void a_wine_that_was_called_off_follows_the_times_of_the_others() {
+        open(SaleKind.ALLOCATION);
+
+        offer.rules().cancel(ID, "Corked.");
+
+        assertThat(offer.first().plan).isEqualTo(RED);
+        assertThat(offer.current().leading().status()).isEqualTo(OPEN);
+        assertThat(offer.current().cancellationMessage()).isNull();
+        assertThat(replan(RED.withQuantity(1), WHITE)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(replan(longer(RED), longer(WHITE))).isEmpty();
+        assertThat(offer.first().plan).isEqualTo(longer(RED));
+        offer.rules().close();
+        assertThat(offer.first().plan.endsAt()).isEqualTo(NOON);
+        assertThat(offer.current().leading().cancellation()).isNull();
+    }
+
+    @Test
+    void a_release_ends_with_its_last_open_wine() {
+        plan(SaleKind.RELEASE, RED, WHITE);
+        offer.rules().open();
+        allot(offer.first());
+        assertThat(offer.items()).extracting(it -> it.status).containsExactly(OPEN, ALLOTTING);
+
+        offer.rules().cancel(ID, "Corked.");
+
+        assertThat(offer.items()).extracting(it -> it.status).containsExactly(CLOSING, RETURNING);
+        assertThat(offer.rules().open()).containsInstanceOf(Refusal.WrongStatus.class);
+    }
+
+    @Test
+    void a_customer_of_two_wines_is_told_once_that_the_offer_is_called_off() {
+        open(SaleKind.ALLOCATION);
+        stored.participants.add(KIM);
+
+        offer.rules().cancel("Corked.");
+        for (int step = 0; step < 4; step++) {
+            offer.handleDue();
+        }
+
+        assertThat(offer.current().cancellationMessage()).isEqualTo("Corked.");
+        assertThat(offer.items()).allMatch(it -> it.cancellation.isFinished());
+        assertThat(offer.items().stream().flatMap(it -> it.effects.notices().stream()))
+                .containsExactly(new QueueEvent.SaleCalledOff(ID, KIM, 0, "Noon", "Corked.", NOON, null));
+    }
+
+    private void plan(SaleKind kind, SalePlan... wines) {
+        stored = StoredSale.planned(kind).at(NOON);
+        offer = new LockedOffer(new Offer(List.of(stored.sale)), _ -> stored, stored.context());
+        assertThat(replan(wines)).isEmpty();
+    }
+
+    private void open(SaleKind kind) {
+        plan(kind, RED, WHITE);
+        assertThat(offer.rules().open()).isEmpty();
+        offer.items().forEach(OfferRulesTest::allot);
+    }
+
+    private static void allot(LockedSale item) {
+        var asked = item.allotment().allotStock().commandId();
+        item.allotment().apply(new StockAllotted(asked, item.id, 5, PRICE, StoredSale.TITLE));
+    }
+
+    private Optional<Refusal> replan(SalePlan... wines) {
+        return offer.rules().replan(List.of(wines), _ -> Leftover.FOR_SALE, STAFF);
+    }
+
+    private static SalePlan wine(int number) {
+        return StoredSale.plan(5).forWine(new ProductId(new UUID(2, number)), 5, PRICE, 1, List.of());
+    }
+
+    private static SalePlan longer(SalePlan plan) {
+        return plan.between(NOON, END.plusSeconds(60));
+    }
+}
