@@ -22,7 +22,10 @@ import { ChoiceBar, IfFewer, OfferedWines } from "./OfferedWines";
 import type { OfferItem, OfferProps } from "./OfferProps";
 
 /** A ballot from its announcement to the payment, with the customer's entry. */
-export function Ballot({ event, ballot, items, RemindMe }: OfferProps & { ballot: BallotView }) {
+export function Ballot(props: OfferProps & { ballot: BallotView }) {
+  const { event, ballot, RemindMe } = props;
+  // A wine that still lacks its bottles takes no entries.
+  const items = props.items.map((it) => (it.status === "SCHEDULED" ? { ...it, limit: 0 } : it));
   const { id } = event;
   const ownPath = apiPath("/api/events/{id}/entries/me", { id });
   // The entry is always requested, because the customer may have made it on another device.
@@ -99,6 +102,7 @@ function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
   return (
     <>
       <p class="soft">{offerTexts.inAll(units(item.quantity))}</p>
+      {item.status === "SCHEDULED" && <p class="soft">{offerTexts.notYet}</p>}
       {!!quantity && (
         <p>
           <strong>{releaseTexts.lot.asked(units(quantity))}</strong>

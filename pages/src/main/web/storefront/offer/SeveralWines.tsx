@@ -17,7 +17,8 @@ import { WaitingRoom } from "../release/queues";
 import { ReceiptCheck } from "../release/ReceiptCheck";
 import { useEntry } from "../release/useEntry";
 import { StatusPanel } from "../StatusPanel";
-import { type Quantities, useChoice } from "./choice";
+import { useRemembered } from "../useRemembered";
+import { type Quantities, quantitiesOf, useChoice } from "./choice";
 import { ChoiceBar, IfFewer, OfferedWines } from "./OfferedWines";
 import type { OfferItem, OfferProps } from "./OfferProps";
 import { Admitted, InQueues } from "./Outcome";
@@ -41,13 +42,25 @@ export function SeveralWines(props: OfferProps) {
   // The button is below the wines, and its result is shown above them.
   useEffect(() => void (entry && scrollTo(0, 0)), [entry?.outcome]);
 
+  // Only the first order after a click is compared with the choice. Later ones come from queues.
+  const [firstOrder, setFirstOrder] = useRemembered(`first-order:${event.id}`, "");
+  useEffect(() => {
+    if (entry?.orderId && !firstOrder) setFirstOrder(entry.orderId);
+  }, [entry?.orderId]);
+  const asked = !firstOrder || firstOrder === entry?.orderId ? choice.quantities : {};
+  const enter = () => {
+    setFirstOrder("");
+    return own.enter();
+  };
+
   const chooseAgain = (paid: Quantities) => {
     setBought(paid);
     if (Object.keys(paid).length > 0) choice.change({ quantities: {} });
     own.startAgain();
   };
-  const outcome = { event, items, asked: choice.quantities, reload, chooseAgain };
-  const all = { ...props, items, opening, choice, own };
+  const outcome = { event, items, asked, reload, chooseAgain };
+  const all = { ...props, items, opening, choice, own: { ...own, enter } };
+  const sent = quantitiesOf(entry && (entry.items ?? choice.items));
   const isOver = event.status === "CLOSED" || !!event.calledOff;
   const mayHaveLot = isDrawn(event) && isLoggedIn() && mayHavePlace(event.id);
   return (
@@ -62,8 +75,8 @@ export function SeveralWines(props: OfferProps) {
           <OfferedWines items={items} choice={entry || isOver ? undefined : choice}>
             {(item) => (
               <p class="soft">
-                {entry && choice.quantityOf(item) > 0
-                  ? text.chosen({ units: unitsOf(item, choice.quantityOf(item)) })
+                {sent[item.productId]
+                  ? text.chosen({ units: unitsOf(item, sent[item.productId]!) })
                   : stockOf(item, event)}
               </p>
             )}

@@ -88,7 +88,7 @@ export function useEntry(
     return () => clearTimeout(timer);
   }, [entry]);
 
-  // A pushed position does not name its wine, so the positions in several queues are polled.
+  // A release of several wines pushes no positions, because a push does not name its wine.
   const hasQueues = itemsOf(event).length > 1;
   useEffect(() => {
     if (lastPosition(entry) <= (hasQueues ? 0 : POSITIONS_SENT)) return;
@@ -99,9 +99,7 @@ export function useEntry(
 
   useChanges((change) => {
     if (change ? change.id === event.id : lastPosition(entry) > 0) {
-      if (hasQueues) {
-        if (change?.status !== "WAITING" && change?.status !== "LEFT") void run(find);
-      } else if (change?.status === "WAITING" && change.position) {
+      if (change?.status === "WAITING" && change.position) {
         setEntered({ outcome: "WAITING", position: change.position });
       } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !wantsMore) {
         // The whole queue leaves when the release closes, and there is no entry to ask for.
