@@ -69,6 +69,11 @@ record Bottles(SortedMap<Wine, Integer> units) {
         return units.isEmpty();
     }
 
+    /// Counts each case by its size.
+    int singleBottles() {
+        return wines().stream().mapToInt(wine -> wine.bottles() * count(wine)).sum();
+    }
+
     long listPrice() {
         return wines().stream().mapToLong(wine -> wine.price * count(wine)).sum();
     }

@@ -1,33 +1,19 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.core.ClosedDays.Period;
-import com.winemall.order.sales.core.Safeguards;
-import com.winemall.order.sales.core.SaleKind;
-import com.winemall.order.sales.core.SalePlan;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import com.winemall.order.sales.core.NewList;
 import java.util.stream.Stream;
 
-/// The passing of time in a [History], and what the merchant plans: holidays and sales.
+/// The passing of time in a [History], and the holidays that the merchant plans.
 final class CalendarActions {
 
     static final List<Action> ALL =
             List.of(
                     new Action("let days pass", 6, CalendarActions::letDaysPass),
                     new Action("plan a holiday", 2, CalendarActions::planHoliday),
-                    new Action("end a holiday", 1, CalendarActions::endHoliday),
-                    new Action("plan a release", 2, turn -> planSale(turn, SaleKind.RELEASE)),
-                    new Action(
-                            "plan an allocation", 2, turn -> planSale(turn, SaleKind.ALLOCATION)),
-                    new Action("call a sale off", 1, CalendarActions::callSaleOff));
-
-    /// How long a sale lasts.
-    static final Duration TIME_TO_DECIDE = Duration.ofDays(7);
+                    new Action("end a holiday", 1, CalendarActions::endHoliday));
 
     /// The timers run this often while days pass, and whenever a holiday begins or ends.
     private static final Duration TICK = Duration.ofHours(12);
@@ -84,58 +70,5 @@ final class CalendarActions {
             shop.holidays.add(new Period(from, shop.now()));
         }
         return true;
-    }
-
-    private static void planSale(Turn turn, SaleKind kind) {
-        var shop = turn.shop();
-        if (shop.sales.containsKey(kind)) {
-            return;
-        }
-        boolean isRelease = kind == SaleKind.RELEASE;
-        int quantity = isRelease ? 3 : 7;
-        if (shop.available(Wine.MEURSAULT) < quantity) {
-            return;
-        }
-        var sale =
-                shop.schedule(
-                        kind,
-                        new SalePlan(
-                                "Spring",
-                                Wine.MEURSAULT.id(),
-                                quantity,
-                                null,
-                                shop.now(),
-                                shop.now().plus(TIME_TO_DECIDE),
-                                isRelease ? 3 : 1,
-                                false,
-                                null,
-                                List.of(),
-                                null,
-                                Safeguards.NONE,
-                                null,
-                                List.of(),
-                                0,
-                                null));
-        if (isRelease) {
-            turn.tell("The merchant opens a release of %d × Meursault for a week.", quantity);
-        } else {
-            var list = new LinkedHashMap<CustomerId, List<Integer>>();
-            list.put(Customer.KIM.id(), List.of(3));
-            list.put(Customer.LEE.id(), List.of(3));
-            list.put(Customer.PARK.id(), List.of(1));
-            shop.run(sale.changeOffer(it -> new NewList(list).applyTo(it, StaffActions.STAFF)));
-            turn.tell(
-                    "The merchant offers shares of %d × Meursault to Kim, Lee and Park for a week.",
-                    quantity);
-        }
-    }
-
-    private static void callSaleOff(Turn turn) {
-        var kind = turn.oneOf(List.of(SaleKind.values()));
-        var sale = turn.shop().sales.get(kind);
-        if (sale != null && turn.chance(40)) {
-            turn.shop().run(sale.change(it -> it.cancelling().cancel("Corked.")));
-            turn.tell("The merchant calls the %s off.", kind.name().toLowerCase(Locale.ROOT));
-        }
     }
 }

@@ -19,13 +19,10 @@ import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.orders.core.WithdrawalRules;
-import com.winemall.order.sales.core.SaleKind;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /// What customers and their banks do in a [History].
@@ -34,9 +31,6 @@ final class CustomerActions {
     static final List<Action> ALL =
             List.of(
                     new Action("order", 6, CustomerActions::order),
-                    new Action("enter the release", 3, CustomerActions::enter),
-                    new Action("take a share", 3, CustomerActions::takeShare),
-                    new Action("wish for more", 1, CustomerActions::wish),
                     new Action("delete the account", 1, CustomerActions::deleteAccount),
                     withAccount("pay", 40, in(NOTPAYED), CustomerActions::pay),
                     withAccount(
@@ -96,7 +90,7 @@ final class CustomerActions {
 
     /// Chooses a customer who can order now. A holiday refuses all requests for new orders before
     /// they reach a rule.
-    private static Optional<Customer> shopper(Turn turn) {
+    static Optional<Customer> shopper(Turn turn) {
         return Optional.of(turn.oneOf(List.of(Customer.values())))
                 .filter(it -> turn.shop().isOpen() && !turn.shop().formerCustomers.contains(it));
     }
@@ -150,65 +144,6 @@ final class CustomerActions {
         return Bottles.of(turn.oneOf(List.of(Wine.RIESLING, Wine.RIOJA)), turn.between(1, 4));
     }
 
-    private static void enter(Turn turn) {
-        inSale(
-                turn,
-                SaleKind.RELEASE,
-                "enters the release",
-                (release, customer) ->
-                        release.pool
-                                .enter(customer.id(), Map.of(release.current().id(), turn.between(1, 3)), false)
-                                .and(release.pool.write()));
-    }
-
-    private static void takeShare(Turn turn) {
-        inSale(
-                turn,
-                SaleKind.ALLOCATION,
-                "takes a share",
-                (allocation, customer) ->
-                        allocation.changeShare(
-                                customer.id(), it -> it.take(Map.of(allocation.current().id(), turn.between(1, 3)), null)));
-    }
-
-    private static void inSale(
-            Turn turn,
-            SaleKind kind,
-            String what,
-            BiFunction<SimulatedSale, Customer, SimulatedService.Following> request) {
-        var shop = turn.shop();
-        var sale = shop.sales.get(kind);
-        var customer = shopper(turn).orElse(null);
-        if (sale == null || customer == null) {
-            return;
-        }
-        int before = shop.notes().size();
-        shop.run(request.apply(sale, customer));
-        if (shop.notes().size() > before) {
-            var notes = shop.notes().getLast();
-            turn.tell("%s %s, and gets %s. This is %s.", customer, what, notes.ordered, notes);
-        }
-    }
-
-    private static void wish(Turn turn) {
-        var allocation = turn.shop().sales.get(SaleKind.ALLOCATION);
-        var customer = shopper(turn).orElse(null);
-        if (allocation != null && customer != null) {
-            int units = turn.between(1, 4);
-            turn.shop()
-                    .run(
-                            allocation.changeShare(
-                                    customer.id(),
-                                    it -> {
-                                        if (it.wish(allocation.current().id(), units).isEmpty()) {
-                                            turn.tell(
-                                                    "%s wishes for %d more of the allocation.",
-                                                    customer, units);
-                                        }
-                                    }));
-        }
-    }
-
     private static void deleteAccount(Turn turn) {
         var shop = turn.shop();
         var customer = turn.oneOf(List.of(Customer.values()));
@@ -221,7 +156,7 @@ final class CustomerActions {
         }
     }
 
-    private static void pay(Turn turn) {
+    static void pay(Turn turn) {
         boolean wasUnpaid = turn.order().status() == NOTPAYED;
         turn.shop()
                 .run(
@@ -310,6 +245,7 @@ final class CustomerActions {
         if (outcome instanceof ReduceOrder.Outcome.Reduced || turn.order().status().isEnded()) {
             turn.tell("%s cancels %s of %s.", notes.customer, bottles, notes);
             notes.remove(bottles, true);
+            turn.laws().customerCancelled(notes);
             notes.announced = notes.announced.minus(bottles.among(notes.announced));
         }
     }

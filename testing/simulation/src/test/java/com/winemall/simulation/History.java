@@ -21,6 +21,7 @@ final class History {
                             StaffActions.ALL,
                             MoneyActions.ALL,
                             TillActions.ALL,
+                            SaleActions.ALL,
                             CalendarActions.ALL)
                     .flatMap(List::stream)
                     .toList();

@@ -18,6 +18,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Map;
+import java.util.EnumMap;
 import java.util.Set;
 
 /// What a merchant expects of the shop, whatever customers and staff do. The laws compare the
@@ -49,6 +51,12 @@ final class MerchantLaws {
 
     private static final String TILL =
             "The till takes the bottle with the weakest claim, and no order counts on a bottle that is gone.";
+
+    private static final String OFFER =
+            "Cancelling does not get around the minimum of an offer, and calling one wine off leaves the others.";
+
+    private static final String BALLOT =
+            "A ballot gives a customer no more than the last entry asked for and the merchant allows.";
 
     /// Each split of a discount may move a won from one bottle to another.
     private static final long ROUNDING = 20;
@@ -88,6 +96,7 @@ final class MerchantLaws {
         eachBottleIsRestockedOnce(spare);
         eachOrderHasItsBottles(inStore, spare);
         checkDeadlines();
+        checkWins();
     }
 
     // 1. No bottle is refunded or restocked twice, and what is shipped is what was paid for and not
@@ -354,7 +363,7 @@ final class MerchantLaws {
                         "The shop has stopped waiting for the money of %s.",
                         notes);
             } else if (order.status() == OrderStatus.TIMEOUT
-                    && List.of(OrderOrigin.STAFF, OrderOrigin.WISH).contains(order.origin())) {
+                    && List.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT).contains(order.origin())) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
                         SimulatedShop.LONG_TIME_TO_PAY,
@@ -364,11 +373,11 @@ final class MerchantLaws {
         }
         var allocation = shop.sales.get(SaleKind.ALLOCATION);
         if (allocation != null
-                && allocation.current().status().isOver()
-                && allocation.current().cancellation() == null) {
+                && allocation.offer().items().stream()
+                        .anyMatch(it -> it.status().isOver() && it.cancellation() == null)) {
             requireTime(
                     timeToTakeShares,
-                    CalendarActions.TIME_TO_DECIDE,
+                    SaleActions.TIME_TO_DECIDE,
                     "The shares of %s have lapsed.",
                     "the allocation");
         }
@@ -678,6 +687,60 @@ final class MerchantLaws {
                 needed -= notes.kept.count(wine);
             } else {
                 isNewerKept = true;
+            }
+        }
+    }
+
+    // 11. Cancelling does not get around the minimum of an offer, and calling one wine off leaves
+    // the others.
+
+    /// Is called when a customer has cancelled bottles.
+    void customerCancelled(OrderNotes notes) {
+        var order = order(notes);
+        int minimum = shop.saleOf(order).map(it -> it.current().plan().minimumBottles()).orElse(0);
+        require(
+                order.status().isEnded()
+                        || order.origin() == OrderOrigin.WISH
+                        || notes.wanted().singleBottles() >= minimum,
+                OFFER,
+                "%s keeps %s of an offer with a minimum of %d.",
+                notes.customer,
+                notes.kept,
+                minimum);
+    }
+
+    /// Is called for each order of the offer that had not ended before.
+    void wineWasCalledOff(OrderNotes notes, Wine wine) {
+        var order = order(notes);
+        if (order.status().isEnded()) {
+            var others = notes.kept.minus(shop.calledOff(notes));
+            require(others.isEmpty(), OFFER, "%s has also lost %s.", notes, others);
+        } else {
+            require(
+                    notes.kept.count(wine) == 0 || order.status().hasLeft() || order.isInDoubt(),
+                    OFFER,
+                    "%s still has %s.",
+                    notes,
+                    wine);
+        }
+    }
+
+    // 12. A ballot gives a customer no more than the last entry asked for and the merchant allows.
+
+    private void checkWins() {
+        Map<Customer, Bottles> wins = new EnumMap<>(Customer.class);
+        for (var notes : shop.notes()) {
+            if (order(notes).origin() == OrderOrigin.BALLOT) {
+                var won = wins.merge(notes.customer, notes.ordered, Bottles::plus);
+                var asked = shop.askedOfBallot.getOrDefault(notes.customer, Bottles.NONE);
+                var winsMax = shop.sales.get(SaleKind.BALLOT).current().plan().ballot().winsMax();
+                require(
+                        won.among(asked).equals(won) && (winsMax == null || won.wines().size() <= winsMax),
+                        BALLOT,
+                        "%s has asked for %s, and has won %s.",
+                        notes.customer,
+                        asked,
+                        won);
             }
         }
     }

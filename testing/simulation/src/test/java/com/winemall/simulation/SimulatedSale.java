@@ -104,7 +104,7 @@ final class SimulatedSale implements SimulatedService {
         return current().isBallot() && current().deletedAt() == null && ballot.progress().step() != Ballot.Step.DONE;
     }
 
-    private boolean isBallotDue() {
+    boolean isBallotDue() {
         return isBallotRunning()
                 && !orders.now().isBefore(Objects.requireNonNullElse(ballot.progress().dueAt(), BallotTerms.of(offer()).listClosesAt()));
     }
@@ -130,7 +130,7 @@ final class SimulatedSale implements SimulatedService {
         return Following.nothing();
     }
 
-    private BallotEntryRules entryRules() {
+    BallotEntryRules entryRules() {
         return new BallotEntryRules(offer(), ballot.progress(), orders.now());
     }
 
@@ -188,7 +188,7 @@ final class SimulatedSale implements SimulatedService {
     private SaleContext context() {
         return new SaleContext(
                 orders.now(),
-                () -> new UUID(current().isRelease() ? 4 : 8, ++ids),
+                () -> new UUID(current().isRelease() ? 4 : current().isBallot() ? 11 : 8, ++ids),
                 TIMES,
                 orders.times(),
                 pool,

@@ -51,6 +51,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import com.winemall.order.sales.core.Offer;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The shop in which a [History] takes place. It has the same simulated services as a [World], but
@@ -94,6 +95,7 @@ final class SimulatedShop {
     /// A history has at most one sale of each kind.
     final Map<SaleKind, SimulatedSale> sales = new EnumMap<>(SaleKind.class);
 
+    final Map<Customer, Bottles> askedOfBallot = new EnumMap<>(Customer.class);
     final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
 
     /// The events from which mails are written, until the [MerchantLaws] have read them.
@@ -172,10 +174,14 @@ final class SimulatedShop {
         return code.readable();
     }
 
-    SimulatedSale schedule(SaleKind kind, SalePlan plan) {
-        var planned =
-                Sale.planned(new SaleId(new UUID(5, ++ids)), kind, plan, Leftover.FOR_SALE, now());
-        var sale = new SimulatedSale(network, orders, stock, new Offer(List.of(planned)), () -> {});
+    SimulatedSale schedule(SaleKind kind, List<SalePlan> plans) {
+        var offerId = new SaleId(new UUID(5, ids + 1));
+        List<Sale> items = new ArrayList<>();
+        for (var plan : plans) {
+            var id = new SaleId(new UUID(5, ++ids));
+            items.add(Sale.planned(id, new Sale.Item(offerId, items.size()), kind, plan, Leftover.FOR_SALE, now()));
+        }
+        var sale = new SimulatedSale(network, orders, stock, new Offer(items), () -> {});
         sales.put(kind, sale);
         run(sale.change(LockedSale::schedule));
         return sale;
@@ -199,10 +205,37 @@ final class SimulatedShop {
             run(orders.tickHoliday());
             sales.values().forEach(sale -> run(sale.change(LockedSale::skipClosedDays)));
         }
-        for (var sale : sales.values()) {
-            run(sale.tick().and(sale.pool.write()));
-        }
+        sales.values().forEach(this::runTimersOf);
         run(orders.tick().and(orders.tickCalls()).and(stock.tick()));
+    }
+
+    void runTimersOf(SimulatedSale sale) {
+        formerCustomers.forEach(it -> sale.ballot.former.add(it.id()));
+        do {
+            run(sale.tick().and(sale.pool.write()));
+        } while (sale.isBallotDue());
+        // The timer takes the wines that were called off out of the orders, as staff would.
+        for (var order : sale.orders()) {
+            var own = notesOf(order.id());
+            var gone = calledOff(own).minus(calledOff(own).among(Bottles.in(order)));
+            own.remove(gone, true);
+            own.takenOutByShop = own.takenOutByShop.plus(gone);
+            own.announced = own.announced.minus(gone.among(own.announced));
+        }
+    }
+
+    Optional<SimulatedSale> saleOf(Order order) {
+        return sales.values().stream().filter(it -> it.has(order.saleId())).findAny();
+    }
+
+    /// Returns those of the bottles that an order keeps whose wine the merchant has called off.
+    Bottles calledOff(OrderNotes of) {
+        return saleOf(orders.get(of.id)).stream()
+                .flatMap(it -> it.items().stream())
+                .filter(it -> it.current().cancellation() != null)
+                .map(it -> Wine.of(it.wine()))
+                .map(it -> Bottles.of(it, of.kept.count(it)))
+                .reduce(Bottles.NONE, Bottles::plus);
     }
 
     void goTo(Instant time) {
