@@ -134,6 +134,7 @@ winemall:
     operations: 15s
     audit: 55s
     export: 10m
+    logs: 10m
     documents: 15s
     live: 5s
   # How many requests a service gets at a time. The others wait for their turn, see RequestQueues.
@@ -144,6 +145,7 @@ winemall:
     checkout: 64
     payment: 64
     webhook: 16
+    logs: 32
   tokens.keys: ${winemall.services.user-service.address}/.well-known/jwks.json
   limits:
     ordinary:

@@ -109,6 +109,8 @@ spring:
         # Refuse a number where an enum constant is expected.
         fail-on-numbers-for-enums: true
   mvc.problemdetails.enabled: false
+  # Downloads get as long as the gateway gives them. Tomcat would cut them off after 30 s.
+  mvc.async.request-timeout: 10m
   web.resources.add-mappings: false
 
 server:

@@ -107,6 +107,13 @@ class OutageIT {
     }
 
     @Test
+    void the_list_of_lots_may_take_longer_than_other_requests() {
+        var list = Client.of(port).getAsCustomer("/api/events/1/lots", FakeService.DELAY, "1300");
+
+        assertThat(list.status()).isEqualTo(200);
+    }
+
+    @Test
     void a_request_that_prefers_to_wait_has_a_longer_timeout() {
         var client = Client.of(port);
         var slow = "1800";

@@ -6,6 +6,7 @@ import static com.winemall.gateway.routing.TimeoutProfile.CREDENTIALS;
 import static com.winemall.gateway.routing.TimeoutProfile.DOCUMENTS;
 import static com.winemall.gateway.routing.TimeoutProfile.EXPORT;
 import static com.winemall.gateway.routing.TimeoutProfile.HASHING;
+import static com.winemall.gateway.routing.TimeoutProfile.LOGS;
 import static com.winemall.gateway.routing.TimeoutProfile.OPERATIONS;
 import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
 import static com.winemall.gateway.routing.TimeoutProfile.PAYMENT;
@@ -79,6 +80,7 @@ class Routes {
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**");
         add(NOTIFICATION_SERVICE, ORDINARY, EVENT + "/reminder", "/api/release-reminders");
         add(NOTIFICATION_SERVICE, OPERATIONS, "/api/announcements/**", "/api/webhooks/**");
+        add(ORDER_SERVICE, LOGS, EVENT + "/lots", EVENT + "/admissions");
         add(ORDER_SERVICE, ORDINARY, "/api/events/**", "/api/allocations/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/opening/mail");
         add(USER_SERVICE, OPERATIONS, "/api/opening/identification");

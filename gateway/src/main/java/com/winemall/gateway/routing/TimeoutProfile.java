@@ -34,6 +34,9 @@ public enum TimeoutProfile {
     /// Downloads of files with any number of rows, which take as long as the client needs to read
     /// them, and uploads of lists with thousands of wines.
     EXPORT,
+    /// The public logs of sales. The list of a large ballot takes minutes on a phone, so these
+    /// downloads wait in a queue of their own.
+    LOGS,
     /// OpenAPI documents, which a service generates on the first request.
     DOCUMENTS,
     /// The gateway's own calls that keep open pages and watermarks up to date. The WebSockets of
