@@ -51,25 +51,37 @@ void checkHashes(String event, List<String> lines) throws Exception {
     }
 }
 
+/// Each wine has its own queue. So the order holds among the admissions of each wine, and among
+/// all that did not wait.
+///
 /// @param secret empty for an event from before there were secrets
 void checkOrder(List<String> admissions, String secret) throws Exception {
     long number = 0;
-    var arrived = Instant.MIN;
-    var lot = "";
+    Map<Object, String> lastOf = new HashMap<>();
     for (int i = 0; i < admissions.size(); i++) {
         var line = admissions.get(i);
-        var nextArrived = Instant.parse(field(line, "arrivedAt"));
-        var person = field(line, "person");
-        var nextLot = secret.isEmpty() ? person : sha256(secret + ":" + person);
         require(number < number(line), "line " + (i + 1) + " has no higher number");
-        require(!nextArrived.isBefore(arrived), "line " + (i + 1) + " came before the one above it");
-        require(
-                nextArrived.isAfter(arrived) || lot.compareTo(nextLot) < 0,
-                "line " + (i + 1) + " came with the one above it, and has a lower lot");
         number = number(line);
-        arrived = nextArrived;
-        lot = nextLot;
+        List<Object> groups = new ArrayList<>(units(line).keySet());
+        if (field(line, "arrivedAt").equals(field(line, "admittedAt"))) {
+            groups.add("at once");
+        }
+        for (var group : groups) {
+            var above = lastOf.put(group, line);
+            if (above != null) {
+                checkFollows(above, line, "line " + (i + 1), secret);
+            }
+        }
     }
+}
+
+void checkFollows(String above, String line, String name, String secret) throws Exception {
+    var before = Instant.parse(field(above, "arrivedAt"));
+    var arrived = Instant.parse(field(line, "arrivedAt"));
+    require(!arrived.isBefore(before), name + " came before the one above it");
+    require(
+            arrived.isAfter(before) || isBetter(field(above, "person"), field(line, "person"), secret),
+            name + " came with the one above it, and has a lower lot");
 }
 
 void checkClaims(String event, String claims, List<String> admissions) throws Exception {
@@ -82,7 +94,7 @@ void checkClaims(String event, String claims, List<String> admissions) throws Ex
     require(
             sha256(event + ":" + field(claims, "sub")).equals(field(line, "person")),
             "another admission has the number " + mine);
-    require(field(claims, "units").equals(field(line, "units")), "the receipt has other units");
+    require(units(claims).equals(units(line)), "the receipt has other units");
     for (var time : List.of("arrivedAt", "admittedAt")) {
         require(field(claims, time).equals(field(line, time)), "the receipt has another time");
     }
@@ -99,7 +111,8 @@ String checkLot(String event, String claims, List<String> log, List<String> admi
     var lots = having(log, "drawAt", field(claims, "drawAt"));
     var own = having(lots, "person", person);
     require(own.size() == 1, "the lot is not in the log");
-    if (units(own.getFirst()) != units(claims)) {
+    if (!units(own.getFirst()).equals(units(claims))
+            || !field(own.getFirst(), "acceptsFewer").equals(field(claims, "acceptsFewer"))) {
         return "the lot was given up, and taken again for another quantity";
     }
     var state = field(own.getFirst(), "state");
@@ -113,25 +126,44 @@ String checkLot(String event, String claims, List<String> log, List<String> admi
         better += isBetter(field(line, "person"), person, secret) ? 1 : 0;
     }
     if (having(admissions, "person", person).isEmpty()) {
+        var missing = units(claims);
         for (var line : having(admissions, "admittedAt", field(claims, "drawAt"))) {
-            require(
-                    isBetter(field(line, "person"), person, secret) || units(line) < units(claims),
-                    "a worse lot was admitted instead");
+            if (!isBetter(field(line, "person"), person, secret)) {
+                missing.entrySet().removeIf(it -> units(line).getOrDefault(it.getKey(), 0) >= it.getValue());
+            }
         }
+        // One missing wine explains why a lot for all or nothing has lost.
+        require(
+                field(claims, "acceptsFewer").equals("true") ? missing.equals(units(claims)) : !missing.isEmpty(),
+                "a worse lot was admitted instead");
     }
     return "the lot was number " + (better + 1) + " of the " + drawn.size() + " in its draw";
 }
 
 boolean isBetter(String person, String other, String secret) throws Exception {
-    return sha256(secret + ":" + person).compareTo(sha256(secret + ":" + other)) < 0;
+    return lot(person, secret).compareTo(lot(other, secret)) < 0;
+}
+
+String lot(String person, String secret) throws Exception {
+    return secret.isEmpty() ? person : sha256(secret + ":" + person);
 }
 
 List<String> having(List<String> lines, String name, String value) {
     return lines.stream().filter(line -> field(line, name).equals(value)).toList();
 }
 
-int units(String json) {
-    return Integer.parseInt(field(json, "units"));
+/// The units by the position of their wine, without the wines that have none.
+Map<Integer, Integer> units(String json) {
+    var items = Pattern.compile("\"items\":\\[([^]]*)").matcher(json);
+    var numbers = (items.find() ? items.group(1) : field(json, "units")).split(",");
+    Map<Integer, Integer> units = new HashMap<>();
+    for (int i = 0; i < numbers.length; i++) {
+        units.put(i, Integer.parseInt(numbers[i]));
+    }
+    units.values().removeIf(it -> it == 0);
+    int sum = units.values().stream().mapToInt(it -> it).sum();
+    require(field(json, "units").equals("" + sum), "the units of the wines do not add up");
+    return units;
 }
 
 /// ES256: ECDSA on P-256 over `header.claims`.

@@ -5,13 +5,15 @@ export type Admission = {
   number: number;
   person: string;
   units: number;
+  /** The units of each wine; absent if all are of the first. */
+  items?: number[];
   arrivedAt: string;
   admittedAt: string;
   previous: string;
 };
 
 /** A line of the published list of lots. */
-type Lot = { person: string; drawAt: string; units: number; state: "DRAWN" | "LEFT" | "UNDRAWN" };
+type Lot = { person: string; drawAt: string; units: number; items?: number[]; acceptsFewer?: boolean; state: "DRAWN" | "LEFT" | "UNDRAWN" };
 
 type End = {
   admitted?: number;
@@ -25,8 +27,6 @@ type End = {
 type Claims = Partial<Admission> & {
   units: number;
   drawAt?: string;
-  /** The lot of a ballot has units for each wine. */
-  items?: number[];
   acceptsFewer?: boolean;
   pool: string;
   sub: string;
@@ -46,6 +46,10 @@ export type Verdict =
     }
   | { isRight: true; lot: Lot; rank: number; of: number }
   | { isRight: true; mine: Admission; neighbours: Admission[]; admitted: number };
+
+type Units = Pick<Admission, "units" | "items">;
+const unitsOf = ({ units, items }: Units) => items ?? [units];
+const hasSameUnits = (one: Units, other: Units) => unitsOf(one).join() === unitsOf(other).join();
 
 const encoder = new TextEncoder();
 
@@ -108,31 +112,40 @@ function sortable(instant: string) {
 
 /**
  * Whether the admissions are in the order of arrival, and those with the same time in the order
- * that the lottery gave them.
+ * that the lottery gave them. Each wine has its own queue, so this holds among the admissions of
+ * each wine, and among all that did not wait.
  */
 async function isInOrder(
-  admissions: Pick<Admission, "number" | "arrivedAt" | "person">[],
+  admissions: Omit<Admission, "previous">[],
   secret: string | undefined,
 ) {
-  let last = { number: 0, rank: "" };
-  for (const { number, arrivedAt, person } of admissions) {
+  let lastNumber = 0;
+  const lastRanks = new Map<number | "at once", string>();
+  for (const admission of admissions) {
+    const { number, arrivedAt, admittedAt, person } = admission;
     const rank = sortable(arrivedAt) + (secret ? await sha256(`${secret}:${person}`) : person);
-    if (number <= last.number || rank <= last.rank) return false;
-    last = { number, rank };
+    const wines = unitsOf(admission).flatMap((units, wine) => (units ? [wine] : []));
+    for (const group of arrivedAt === admittedAt ? [...wines, "at once" as const] : wines) {
+      if (rank <= (lastRanks.get(group) ?? "")) return false;
+      lastRanks.set(group, rank);
+    }
+    if (number <= lastNumber) return false;
+    lastNumber = number;
   }
   return true;
 }
 
 /** Checks that a lot is in the list of lots, and that no worse lot got its units in the draw. */
 async function verifyLot(
-  { pool, sub, drawAt, units }: Claims,
+  claims: Claims,
   list: string,
   admissions: Admission[],
   secret: string | undefined,
 ): Promise<Verdict> {
+  const { pool, sub, drawAt, acceptsFewer } = claims;
   const lines = list.trimEnd().split("\n");
   const lots = lines.slice(0, -1).map((line) => JSON.parse(line) as Lot);
-  const numbered = lots.map((it, index) => ({ ...it, number: index + 1, arrivedAt: it.drawAt }));
+  const numbered = lots.map((it, index) => ({ ...it, number: index + 1, arrivedAt: it.drawAt, admittedAt: it.drawAt }));
   if (!(await isWhole(lines, pool, "lots")) || !(await isInOrder(numbered, secret))) {
     return { isRight: false, because: "LOG_CHANGED" };
   }
@@ -140,15 +153,20 @@ async function verifyLot(
   const line = lots.find((it) => it.person === person && it.drawAt === drawAt);
   if (!line) return { isRight: false, because: "NOT_IN_LOG" };
   // A customer who leaves and enters again for another quantity has only the later lot in the list.
-  const lot: Lot = line.units === units ? line : { ...line, state: "LEFT" };
+  const lot: Lot = hasSameUnits(line, claims) && line.acceptsFewer === acceptsFewer ? line : { ...line, state: "LEFT" };
 
   const draw = lots.filter((it) => it.drawAt === drawAt && it.state !== "LEFT");
   const rank = draw.indexOf(lot) + 1;
   const ahead = new Set(draw.slice(0, rank).map((it) => it.person));
+  const worse = admissions.filter((it) => it.admittedAt === drawAt && !ahead.has(it.person));
+  const wentToWorse = unitsOf(claims).flatMap((units, wine) =>
+    units ? [worse.some((it) => (unitsOf(it)[wine] ?? 0) >= units)] : [],
+  );
+  // One missing wine explains why a lot for all or nothing has lost.
   const isPassedOver =
     lot.state === "DRAWN" &&
     !admissions.some((it) => it.person === person) &&
-    admissions.some((it) => it.admittedAt === drawAt && it.units >= units && !ahead.has(it.person));
+    (acceptsFewer ? wentToWorse.some(Boolean) : wentToWorse.every(Boolean));
   return isPassedOver
     ? { isRight: false, because: "PASSED_OVER" }
     : { isRight: true, lot, rank, of: draw.length };
@@ -183,7 +201,7 @@ export async function verifyPlace(
   const mine = admissions[place];
   const person = await sha256(`${event}:${claims.sub}`);
   const compared = ["units", "arrivedAt", "admittedAt"] as const;
-  if (!mine || mine.person !== person || compared.some((claim) => mine[claim] !== claims[claim])) {
+  if (!mine || mine.person !== person || !hasSameUnits(mine, claims) || compared.some((claim) => mine[claim] !== claims[claim])) {
     return { isRight: false, because: "NOT_IN_LOG" };
   }
   return {

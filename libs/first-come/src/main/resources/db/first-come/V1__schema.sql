@@ -4,12 +4,6 @@
 -- is written here is what holds.
 create table pool (
     pool_id uuid primary key,
-    quantity bigint not null,
-    -- The units of the places that are ADMITTED or SOLD.
-    taken bigint not null default 0,
-    -- By how much a cut has left taken above quantity. It falls as those places end.
-    overdrawn bigint not null default 0,
-    per_person integer not null,
     has_queue boolean not null,
     -- The arrivals that the waiting room lets in each second; 0 if there is no waiting room.
     rate integer not null,
@@ -20,16 +14,36 @@ create table pool (
     -- It rises each time that Redis is rebuilt. What Redis admitted in an earlier epoch is refused.
     epoch integer not null default 1,
     constraint pool_state check (state in ('OPEN', 'PAUSED', 'CLOSED', 'SETTLED')),
-    constraint pool_taken check (taken >= 0 and taken <= quantity + overdrawn),
-    constraint pool_per_person check (per_person > 0),
     constraint pool_rate check (rate >= 0)
 );
 
 create index pool_kept on pool (pool_id) where state <> 'SETTLED';
 
--- Somebody's place in a pool, from their arrival at the door on.
+-- One kind of units in a pool, such as one wine. It changes only while its pool's row is locked.
+create table pool_item (
+    item_id uuid primary key,
+    pool_id uuid not null references pool,
+    -- Its position in the pool, from 0.
+    item integer not null,
+    quantity bigint not null,
+    -- The units of the places that are ADMITTED or SOLD.
+    taken bigint not null default 0,
+    -- By how much a cut has left taken above quantity. It falls as those places end.
+    overdrawn bigint not null default 0,
+    per_person integer not null,
+    -- An OPEN item is paused and closed with its pool.
+    state text not null default 'OPEN',
+    constraint pool_item_position unique (pool_id, item),
+    constraint pool_item_state check (state in ('OPEN', 'CLOSED', 'SETTLED')),
+    constraint pool_item_taken check (taken >= 0 and taken <= quantity + overdrawn),
+    constraint pool_item_per_person check (per_person > 0)
+);
+
+-- A person's place for one item of a pool, from the arrival on. The places that were admitted
+-- together have the same reference and number.
 create table place (
     pool_id uuid not null references pool,
+    item integer not null default 0,
     ticket bigint not null,
     person uuid not null,
     reference uuid not null,
@@ -52,15 +66,15 @@ create table place (
     -- The part of given_back that Redis knows.
     told_back integer not null default 0,
     constraint place_pkey primary key (pool_id, ticket),
-    constraint place_reference unique (reference),
-    constraint place_number unique (pool_id, number),
+    constraint place_reference unique (reference, item),
+    constraint place_number unique (pool_id, number, item),
     constraint place_state check (
         state in ('WAITING', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REFUSED')),
     constraint place_quantity check (quantity > 0),
     constraint place_given_back check (told_back between 0 and given_back and given_back <= quantity)
 );
 
-create unique index place_live on place (pool_id, person) where state in ('WAITING', 'ADMITTED');
+create unique index place_live on place (pool_id, person, item) where state in ('WAITING', 'ADMITTED');
 create index place_untold on place (pool_id, ticket) where untold_epoch is not null;
 create index place_waiting on place (pool_id, ticket) where state = 'WAITING';
 
@@ -103,7 +117,8 @@ create table lot (
     draw_at   timestamptz not null,
     -- The lower hash is drawn first. It follows from the lottery's secret.
     hash      text        not null collate "C",
-    quantity  integer     not null,
+    -- The positions of the items that it asks for.
+    items     integer[]   not null,
     -- The row of place that the lot may become has this reference.
     reference uuid        not null,
     state     text        not null,

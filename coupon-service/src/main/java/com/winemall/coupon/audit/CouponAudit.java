@@ -102,7 +102,7 @@ class CouponAudit {
                        campaign.id || ' issued ' || campaign.issued || ', its pool has '
                        || coalesce(pool.quantity, 0)
                 from campaign
-                left join pool on pool.pool_id = campaign.id
+                left join pool_item pool on pool.pool_id = campaign.id
                 where pool.quantity is distinct from campaign.issued
                 """);
     }
@@ -115,7 +115,7 @@ class CouponAudit {
                 select campaign.id, campaign.id || ' counts ' || pool.taken || ', has '
                        || coalesce(given.coupons, 0)
                 from campaign
-                join pool on pool.pool_id = campaign.id
+                join pool_item pool on pool.pool_id = campaign.id
                 left join (select campaign_id, count(*) as coupons
                            from coupon
                            where state = 'ASSIGNED'

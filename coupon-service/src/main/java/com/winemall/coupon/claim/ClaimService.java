@@ -84,19 +84,20 @@ public class ClaimService {
     private Optional<ClaimOutcome> outcome(
             CampaignId campaignId, CustomerId customerId, AdmissionResult result) {
         return switch (result) {
-            case AdmissionResult.Admitted(var place, _) ->
-                    coupons.newCode(place.reference())
+            case AdmissionResult.Admitted admitted ->
+                    coupons.newCode(admitted.admission().reference())
                             .or(() -> coupons.codeOf(campaignId, customerId))
                             .map(code -> new Claimed(ClaimResponse.assigned(code), false));
             case AdmissionResult.AlreadyIn _ -> earlier(campaignId, customerId);
-            case AdmissionResult.Waiting(long position, boolean again) ->
-                    Optional.of(new Claimed(ClaimResponse.waiting(position), again));
+            case AdmissionResult.Waiting it ->
+                    Optional.of(new Claimed(ClaimResponse.waiting(it.position()), it.again()));
             case AdmissionResult.NotOpen _, AdmissionResult.Closed _, AdmissionResult.Paused _ ->
                     Optional.of(new ClaimOutcome.NotOpen());
             case AdmissionResult.NotReady _, AdmissionResult.Refused _ ->
                     Optional.of(undecided(campaignId));
             case AdmissionResult.SoldOut _,
                     AdmissionResult.TooMany _,
+                    AdmissionResult.BelowMinimum _,
                     AdmissionResult.KeyReused _,
                     AdmissionResult.InWaitingRoom _,
                     AdmissionResult.InLottery _,
@@ -110,8 +111,8 @@ public class ClaimService {
     public Optional<ClaimOutcome> find(CampaignId campaignId, CustomerId customerId) {
         return switch (admissions.status(campaignId.value(), customerId.value())) {
             case AdmissionResult.Admitted _ -> earlier(campaignId, customerId);
-            case AdmissionResult.Waiting(long position, _) ->
-                    Optional.of(new Claimed(ClaimResponse.waiting(position), true));
+            case AdmissionResult.Waiting it ->
+                    Optional.of(new Claimed(ClaimResponse.waiting(it.position()), true));
             case AdmissionStatus.NotEntered _ -> unlessUnknown(campaignId);
             case AdmissionResult.NotReady _, AdmissionResult.InLottery _ ->
                     Optional.of(undecided(campaignId));
@@ -131,8 +132,8 @@ public class ClaimService {
     /// @return empty if the customer was not admitted
     public Optional<String> receipt(CampaignId campaignId, CustomerId customerId) {
         return admissions.status(campaignId.value(), customerId.value())
-                        instanceof AdmissionResult.Admitted(var place, _)
-                ? Optional.of(receipts.receipt(place))
+                        instanceof AdmissionResult.Admitted admitted
+                ? Optional.of(receipts.receipt(admitted.lines()))
                 : Optional.empty();
     }
 

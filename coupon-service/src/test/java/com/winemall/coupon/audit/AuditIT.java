@@ -109,7 +109,7 @@ class AuditIT {
     }
 
     private void miscount(UUID campaign, int taken, int issued) {
-        jdbc.sql("update pool set taken = taken + :taken where pool_id = :campaign")
+        jdbc.sql("update pool_item set taken = taken + :taken where pool_id = :campaign")
                 .param("taken", taken)
                 .param("campaign", campaign)
                 .update();

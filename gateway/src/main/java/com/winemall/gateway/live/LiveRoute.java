@@ -26,7 +26,8 @@ class LiveRoute implements DirectRoute {
 
     private static final String FOR_MEMBERS = "/api/orders/live";
     private static final String FOR_ALL = "/api/live";
-    private static final int FRAME_BYTES_MAX = 1024;
+    /// An entry for twelve wines takes a little more than half of this.
+    private static final int FRAME_BYTES_MAX = 2048;
     private static final String BEARER = "bearer";
 
     private final Callers callers;

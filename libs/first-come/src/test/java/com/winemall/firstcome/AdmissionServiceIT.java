@@ -444,12 +444,12 @@ class AdmissionServiceIT {
                             Lottery.WINDOW_MIN));
         }
 
-        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(winner.reference(), 2)));
+        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
         awaitWares(pool, 2);
         assertNoDrift(pool);
         forget(pool);
         assertNoDrift(pool);
-        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(winner.reference(), 2)));
+        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
         release(winner);
 
         awaitWares(pool, 3);
@@ -639,7 +639,7 @@ class AdmissionServiceIT {
         assertThat(transaction.<Boolean>execute(_ -> pools.shrink(pool, 37))).isFalse();
 
         // Redis does not learn of this before the crowd arrives.
-        jdbc.sql("update pool set quantity = 10 where pool_id = ?").param(pool).update();
+        jdbc.sql("update pool_item set quantity = 10 where pool_id = ?").param(pool).update();
         var answers = TestPools.crowd(people(40), person -> decide(service, pool, arrival(person)));
 
         assertThat(answers).filteredOn(AdmissionResult.Admitted.class::isInstance).hasSize(6);
@@ -838,7 +838,7 @@ class AdmissionServiceIT {
         int waiting = PoolScripts.CHUNK + 20;
         enter(pool, people(1 + waiting));
 
-        rows.grow(pool, waiting);
+        rows.resize(pool, waiting);
         scripts.update(rows.find(pool).orElseThrow());
 
         awaitWares(pool, 1 + waiting);
@@ -849,7 +849,7 @@ class AdmissionServiceIT {
     void an_admission_from_before_the_closing_counts_though_it_is_stored_later() {
         var pool = open(withQueue(1));
         enter(pool, people(3));
-        rows.grow(pool, 1);
+        rows.resize(pool, 1);
         scripts.update(rows.find(pool).orElseThrow());
 
         pools.close(pool);
@@ -1092,7 +1092,7 @@ class AdmissionServiceIT {
         var clock = new TestClock(Instant.now());
         var watch =
                 new ConsistencyMonitor(audits, pools, clock, settings, new SimpleMeterRegistry());
-        Runnable compare = () -> watch.compare(rows.findAll(List.of(pool)), Map.of(), Set.of());
+        Runnable compare = () -> watch.compare(rows.ofItems(List.of(pool)), Map.of(), Set.of());
 
         compare.run();
         assertThat(changeFirstQuantity(pool, 2)).isEqualTo(1);
@@ -1203,7 +1203,7 @@ class AdmissionServiceIT {
         var pool = open(terms(1));
         var place = admissions(enter(pool, people(1))).getFirst();
 
-        var receipt = SignedJWT.parse(receipts.receipt(place));
+        var receipt = SignedJWT.parse(receipts.receipt(List.of(place)));
 
         var key = JWKSet.parse(receipts.publicKeys()).getKeyByKeyId("test").toECKey();
         assertThat(key.isPrivate()).isFalse();

@@ -1,252 +1,108 @@
 package com.winemall.firstcome;
 
-import com.winemall.firstcome.pool.AdmissionState;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import com.winemall.firstcome.ModelItem.Asked;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.ArrayList;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// A simple model of a pool, to compare the scripts with.
 final class ModelPool {
 
-    private final int perPerson;
-    private final boolean hasQueue;
-    private final Map<UUID, Stand> stands = new HashMap<>();
-    private final List<UUID> line = new ArrayList<>();
-    private final Map<Long, AdmissionState> ended = new HashMap<>();
-    private final Map<Long, Ticket> unwritten = new LinkedHashMap<>();
-
-    /// The quantity of each request that was admitted, by person and request key.
-    private final Map<String, Asked> answered = new HashMap<>();
-
-    private final Map<Long, Integer> givenBack = new HashMap<>();
-
+    final List<ModelItem> items = new ArrayList<>();
     String state = "OPEN";
-    long quantity;
-    long free;
-    long held;
-    long sold;
-    long withdrawn;
-    private long tickets;
+    private final AtomicLong tickets = new AtomicLong();
 
-    ModelPool(long quantity, int perPerson, boolean hasQueue) {
-        this.quantity = quantity;
-        this.free = quantity;
-        this.perPerson = perPerson;
-        this.hasQueue = hasQueue;
+    void add(long quantity, int perPerson, boolean hasQueue) {
+        items.add(new ModelItem(items.size(), quantity, perPerson, hasQueue, tickets));
     }
 
-    long waiting() {
-        return line.size();
+    /// @param wanted the units for each item; 0 for none
+    String enter(UUID person, String request, List<Integer> wanted, boolean acceptsFewer) {
+        return state.equals("CLOSED") ? "CLOSED" : new Click(person, request, wanted, acceptsFewer).decide();
     }
 
-    long unwrittenUnits() {
-        return unwritten.values().stream()
-                .filter(ticket -> ticket.admitted)
-                .mapToLong(ticket -> ticket.quantity)
-                .sum();
-    }
+    private final class Click {
 
-    String enter(UUID person, String request, int wanted, boolean acceptsFewer) {
-        var asked = new Asked(wanted, acceptsFewer);
-        if (state.equals("CLOSED")) {
-            return "CLOSED";
+        private final UUID person;
+        private final String request;
+        private final List<Integer> wanted;
+        private final boolean acceptsFewer;
+        private final List<ModelItem> lines;
+
+        private Click(UUID person, String request, List<Integer> wanted, boolean acceptsFewer) {
+            this.person = person;
+            this.request = request;
+            this.wanted = wanted;
+            this.acceptsFewer = acceptsFewer;
+            this.lines = items.stream().filter(it -> wanted.get(it.position) > 0).toList();
         }
-        var stand = stands.get(person);
-        if (stand != null && stand.live != null) {
-            if (unwritten.containsKey(stand.live.number)) {
+
+        private String decide() {
+            if (any(it -> it.isUnwritten(person))) {
                 return "UNWRITTEN";
             }
-            if (!stand.live.admitted) {
-                boolean isOther =
-                        !request.isEmpty()
-                                && request.equals(stand.live.request)
-                                && !asked.equals(stand.live.asked);
-                return isOther ? "KEY_REUSED" : "WAITING " + (line.indexOf(person) + 1);
+            boolean isAnswered = any(it -> it.answer(person, request) != null);
+            boolean waitsForOther = any(it -> it.waitsFor(person, request) != null) && differs(it -> it.waitsFor(person, request));
+            if (waitsForOther && !isAnswered) {
+                return "KEY_REUSED";
             }
-        }
-        var before = answered.get(person + request);
-        if (before != null) {
-            return before.equals(asked) ? "SAME" : "KEY_REUSED";
-        }
-        if (stand != null
-                && (stand.live != null
-                        || (stand.bought > 0 && stand.bought + wanted > perPerson))) {
-            return "ALREADY";
-        }
-        if (state.equals("PAUSED")) {
-            return "PAUSED";
-        }
-        if (wanted > perPerson) {
-            return "TOO_MANY " + perPerson;
-        }
-        boolean fits = free >= asked.least() && line.isEmpty();
-        if (!fits && (!hasQueue || isTooMuch(asked.least()))) {
-            return "SOLD_OUT";
-        }
-        var mine = stand == null ? new Stand() : stand;
-        stands.put(person, mine);
-        mine.live = new Ticket(++tickets, asked, request);
-        if (fits) {
-            admit(person, mine.live);
-            return "ADMITTED " + mine.live.number;
-        }
-        line.add(person);
-        unwritten.put(mine.live.number, mine.live);
-        return "JOINED " + line.size();
-    }
-
-    /// @return the tickets that were admitted or left the queue
-    List<Long> leave(UUID person) {
-        line.remove(person);
-        forget(person);
-        return serve();
-    }
-
-    boolean waits(UUID person) {
-        return line.contains(person);
-    }
-
-    List<Long> end(UUID person, long number, int units, int back, AdmissionState what) {
-        var before = ended.get(number);
-        if (before == AdmissionState.RELEASED) {
-            return List.of();
-        }
-        takeBack(Math.max(0, back - givenBack.getOrDefault(number, 0)), before);
-        int kept = units - givenBack.merge(number, back, Math::max);
-        if (what == AdmissionState.ADMITTED || what == before) {
-            return serve();
-        }
-        ended.put(number, what);
-        var stand = stands.get(person);
-        if (what == AdmissionState.SOLD) {
-            held -= kept;
-            sold += kept;
-            if (stand != null && stand.live != null && stand.live.number == number) {
-                stand.bought += units;
-                stand.live = null;
+            if (lines.stream().allMatch(it -> it.waits(person))) {
+                return waiting();
             }
-            return serve();
-        }
-        takeBack(kept, before);
-        if (before == AdmissionState.SOLD && stand != null) {
-            stand.bought -= units;
-        } else if (stand != null && stand.live != null && stand.live.number == number) {
-            forget(person);
-        }
-        return serve();
-    }
-
-    private void takeBack(int units, @Nullable AdmissionState before) {
-        if (before == AdmissionState.SOLD) {
-            sold -= units;
-        } else {
-            held -= units;
-        }
-        if (state.equals("CLOSED")) {
-            withdrawn += units;
-        } else {
-            free += units;
-        }
-    }
-
-    List<Long> follow(String newState, long newQuantity) {
-        if (state.equals("CLOSED")) {
-            return List.of();
-        }
-        free += newQuantity - quantity;
-        quantity = newQuantity;
-        state = newState;
-        if (state.equals("CLOSED")) {
-            withdrawn += free;
-            free = 0;
-            line.clear();
-            return List.of();
-        }
-        return serve();
-    }
-
-    void written(long number) {
-        unwritten.remove(number);
-    }
-
-    private List<Long> serve() {
-        List<Long> served = new ArrayList<>();
-        while (state.equals("OPEN") && !line.isEmpty()) {
-            var person = line.getFirst();
-            var ticket = live(person);
-            if (ticket.asked.least() > free && !isTooMuch(ticket.asked.least())) {
-                break;
+            if (isAnswered) {
+                return waitsForOther || differs(it -> it.answer(person, request)) ? "KEY_REUSED" : "SAME";
             }
-            line.removeFirst();
-            if (ticket.asked.least() <= free) {
-                admit(person, ticket);
-            } else {
-                forget(person);
+            if (any(it -> it.hasEnough(person, wanted.get(it.position)))) {
+                return "ALREADY";
             }
-            served.add(ticket.number);
+            if (state.equals("PAUSED")) {
+                return "PAUSED";
+            }
+            return lines.stream().filter(it -> wanted.get(it.position) > it.perPerson).findFirst()
+                    .map(it -> "TOO_MANY " + it.perPerson).orElseGet(this::place);
         }
-        return served;
-    }
 
-    /// Whether more is wanted than there could be, even if all held units were released.
-    private boolean isTooMuch(int wanted) {
-        return free > 0 && wanted > free + held;
-    }
-
-    private Ticket live(UUID person) {
-        var stand = stands.get(person);
-        if (stand == null || stand.live == null) {
-            throw new IllegalStateException("waiting without a ticket");
+        private String place() {
+            var fitting = lines.stream().filter(it -> it.fits(asked(it))).toList();
+            if (!acceptsFewer && lines.size() > 1 && !fitting.equals(lines)) {
+                return "SOLD_OUT";
+            }
+            List<String> places = new ArrayList<>();
+            fitting.forEach(it -> places.add(it.enter(person, request, asked(it))));
+            for (var it : lines) {
+                if (!fitting.contains(it) && !it.waits(person) && it.letsWait(asked(it))) {
+                    places.add(it.enter(person, request, asked(it)));
+                }
+            }
+            if (!places.isEmpty()) {
+                return String.join(", ", places);
+            }
+            return lines.stream().anyMatch(it -> it.waits(person)) ? waiting() : "SOLD_OUT";
         }
-        return stand.live;
-    }
 
-    private void admit(UUID person, Ticket ticket) {
-        if (!ticket.request.isEmpty()) {
-            answered.put(person + ticket.request, ticket.asked);
+        /// A person who accepts fewer may have asked for items of which the pool kept no record.
+        private boolean differs(Function<ModelItem, @Nullable Asked> before) {
+            return any(it -> before.apply(it) == null ? !acceptsFewer && lines.contains(it) : !asked(it).equals(before.apply(it)));
         }
-        ticket.admitted = true;
-        ticket.quantity = (int) Math.min(ticket.quantity, free);
-        free -= ticket.quantity;
-        held += ticket.quantity;
-        unwritten.put(ticket.number, ticket);
-    }
 
-    private void forget(UUID person) {
-        var stand = stands.get(person);
-        if (stand != null) {
-            stand.live = null;
+        private String waiting() {
+            Map<Integer, Integer> positions = new TreeMap<>();
+            items.stream().filter(it -> it.waits(person)).forEach(it -> positions.put(it.position, it.positionOf(person)));
+            return "WAITING " + positions;
         }
-    }
 
-    private record Asked(int units, boolean acceptsFewer) {
-
-        int least() {
-            return acceptsFewer ? 1 : units;
+        private Asked asked(ModelItem item) {
+            return new Asked(wanted.get(item.position), acceptsFewer);
         }
-    }
 
-    private static final class Stand {
-        private @Nullable Ticket live;
-        private int bought;
-    }
-
-    private static final class Ticket {
-        private final long number;
-        private final Asked asked;
-        private int quantity;
-        private final String request;
-        private boolean admitted;
-
-        private Ticket(long number, Asked asked, String request) {
-            this.number = number;
-            this.asked = asked;
-            this.quantity = asked.units();
-            this.request = request;
+        private boolean any(Predicate<ModelItem> condition) {
+            return items.stream().anyMatch(condition);
         }
     }
 }

@@ -31,6 +31,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import com.winemall.firstcome.pool.ItemRow;
+import com.winemall.firstcome.redis.RedisPool;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /// Random calls of the scripts and of a simple model must have the same results.
@@ -38,7 +43,8 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 @Tag("slow")
 class ScriptsAgainstModelIT {
 
-    private static final int GAMES = 80;
+    private static final int GAMES = 100;
+    private static final int GAMES_WITH_ONE_ITEM = 80;
     private static final int CALLS = 200;
 
     private static LettuceConnectionFactory connections;
@@ -79,7 +85,7 @@ class ScriptsAgainstModelIT {
         private final boolean hasQueue;
         private final int perPerson;
         private final List<UUID> people = TestPools.people(12);
-        private final ModelPool model;
+        private final ModelPool model = new ModelPool();
         private final Map<Long, Admission> admitted = new HashMap<>();
         private final List<Entry> unwritten = new ArrayList<>();
         private final List<String> calls = new ArrayList<>();
@@ -92,10 +98,11 @@ class ScriptsAgainstModelIT {
             this.random = new Random(seed);
             this.hasQueue = random.nextBoolean();
             this.perPerson = 1 + random.nextInt(3);
-            int quantity = random.nextInt(12);
-            this.model = new ModelPool(quantity, perPerson, hasQueue);
-            scripts.rebuild(row("OPEN", quantity), 0, 0, Instant.EPOCH);
-            scripts.finish(row("OPEN", quantity));
+            for (int i = 0; i < (seed < GAMES_WITH_ONE_ITEM ? 1 : 3); i++) {
+                model.add(random.nextInt(12), perPerson, hasQueue);
+            }
+            scripts.rebuild(row(), 0, 0, Instant.EPOCH);
+            scripts.finish(row());
         }
 
         private void play() {
@@ -126,13 +133,14 @@ class ScriptsAgainstModelIT {
         private void enter() {
             var person = anybody();
             var request = random.nextBoolean() ? "" : "request " + random.nextInt(3);
-            int quantity = 1 + random.nextInt(3);
+            int surely = random.nextInt(model.items.size());
+            var wanted = model.items.stream().map(it -> it.position == surely ? 1 + random.nextInt(3) : random.nextInt(perPerson + 1)).toList();
             boolean acceptsFewer = random.nextInt(3) == 0;
             note(
                     "enter "
                             + people.indexOf(person)
                             + (acceptsFewer ? " up to " : " ")
-                            + quantity
+                            + wanted
                             + " "
                             + request);
 
@@ -141,9 +149,8 @@ class ScriptsAgainstModelIT {
                             person,
                             UUID.randomUUID(),
                             request.isEmpty() ? null : request,
-                            quantity,
-                            acceptsFewer,
-                            null,
+                            model.items.stream().map(it -> new Arrival.Line(it.position, wanted.get(it.position), 1, null)).toList(),
+ 0, acceptsFewer,
                             null,
                             null,
                             Lottery.WINDOW_MIN);
@@ -154,21 +161,21 @@ class ScriptsAgainstModelIT {
 
             assertThat(told(reply))
                     .as(story())
-                    .isEqualTo(model.enter(person, request, quantity, acceptsFewer));
+                    .isEqualTo(model.enter(person, request, wanted, acceptsFewer));
         }
 
         private String told(ScriptReply reply) {
             return switch (reply.text(0)) {
-                case "ADMITTED" -> {
-                    var entry = (Changed) reply.entry(1);
+                case "ADMITTED", "JOINED" -> {
+                    var entry = reply.entry(1);
                     note(entry);
-                    yield "ADMITTED " + entry.admission().ticket();
+                    assertThat(entry.changes().getFirst().change()).hasToString(reply.text(0));
+                    yield entry.changes().stream()
+                            .map(it -> it.change() + " " + (it.units() > 0 ? it.admission().ticket() : it.position()))
+                            .collect(Collectors.joining(", "));
                 }
-                case "JOINED" -> {
-                    note(reply.entry(1));
-                    yield "JOINED " + reply.number(2);
-                }
-                case "WAITING", "TOO_MANY" -> reply.text(0) + " " + reply.number(1);
+                case "WAITING" -> "WAITING " + new TreeMap<>(reply.positions(1));
+                case "TOO_MANY" -> reply.text(0) + " " + reply.number(1);
                 default -> reply.text(0);
             };
         }
@@ -188,7 +195,7 @@ class ScriptsAgainstModelIT {
             var reply =
                     scripts.end(
                             new UnsyncedEnd(
-                                    poolId,
+                                    poolId, place.item(),
                                     place.ticket(),
                                     place.person(),
                                     place.quantity(),
@@ -199,37 +206,40 @@ class ScriptsAgainstModelIT {
 
             assertServed(
                     reply.entries(1),
-                    model.end(place.person(), place.ticket(), place.quantity(), back, what));
+                    model.items.get(place.item()).end(place.person(), place.ticket(), place.quantity(), back, what));
         }
 
         private void leave() {
             var person = anybody();
             note("leave " + people.indexOf(person));
-            boolean waits = model.waits(person);
+            Integer only = random.nextBoolean() ? null : random.nextInt(model.items.size());
+            var queues = model.items.stream().filter(it -> it.waits(person) && (only == null || only == it.position)).toList();
+            boolean waits = !queues.isEmpty();
 
-            var reply = scripts.leave(poolId, person, person.toString());
+            var reply = scripts.leave(poolId, person, person.toString(), only);
 
             assertThat(reply.text(0)).as(story()).isEqualTo(waits ? "LEFT" : "NOT_ENTERED");
             if (waits) {
                 var entries = reply.entries(1);
-                assertThat(((Changed) entries.getFirst()).change()).isEqualTo(Change.LEFT);
+                assertThat(entries.getFirst().changes()).hasSameSizeAs(queues).extracting(Changed::change).containsOnly(Change.LEFT);
                 unwritten.add(entries.getFirst());
-                assertServed(entries.subList(1, entries.size()), model.leave(person));
+                assertServed(entries.subList(1, entries.size()), queues.stream().flatMap(it -> it.leave(person).stream()).toList());
             }
         }
 
         private void follow(String state, int more) {
             note("follow " + state + " +" + more);
-            long quantity =
-                    model.state.equals("CLOSED")
-                            ? model.quantity
-                            : Math.max(0, model.quantity + more);
-
-            overbooked += Math.max(0, model.quantity - quantity);
-            var entries = scripts.update(row(state, quantity)).entries(1);
-
             boolean closes = state.equals("CLOSED") && !model.state.equals("CLOSED");
-            var served = model.follow(state, quantity);
+            model.state = model.state.equals("CLOSED") ? "CLOSED" : state;
+            int changed = random.nextInt(model.items.size());
+            boolean closesAlone = model.items.size() > 1 && random.nextInt(15) == 0;
+            List<Long> served = new ArrayList<>();
+            for (var it : model.items) {
+                long before = it.quantity;
+                served.addAll(it.position == changed ? it.follow(closesAlone ? "CLOSED" : state, Math.max(0, before + more)) : it.follow(state, before));
+                overbooked += Math.max(0, before - it.quantity);
+            }
+            var entries = scripts.update(row()).entries(1);
             if (closes) {
                 assertThat(entries).as(story()).singleElement().isInstanceOf(Entry.Closing.class);
                 unwritten.addAll(entries);
@@ -251,22 +261,16 @@ class ScriptsAgainstModelIT {
             // A repetition changes nothing.
             scripts.stored(poolId, written, Set.of());
 
-            for (var entry : written) {
-                if (entry instanceof Changed changed && changed.change() != Change.LEFT) {
-                    boolean later =
-                            unwritten.stream()
-                                    .anyMatch(other ->
-                                            other instanceof Changed next
-                                                    && next.admission().ticket()
-                                                            == changed.admission().ticket()
-                                                    && next.change() == Change.ADMITTED);
-                    if (!later) {
-                        model.written(changed.admission().ticket());
-                    }
-                } else if (entry instanceof Changed left) {
-                    model.written(left.admission().ticket());
+            for (var changed : changes(written).toList()) {
+                long ticket = changed.admission().ticket();
+                if (changes(unwritten).noneMatch(next -> next.admission().ticket() == ticket && next.units() > 0)) {
+                    model.items.get(changed.admission().item()).written(ticket);
                 }
             }
+        }
+
+        private static Stream<Changed> changes(List<Entry> entries) {
+            return entries.stream().flatMap(it -> it.changes().stream());
         }
 
         private void assertServed(List<Entry> entries, List<Long> expected) {
@@ -281,47 +285,19 @@ class ScriptsAgainstModelIT {
 
         private void compare() {
             var pool = scripts.read(poolId);
-            assertThat(
-                            List.of(
-                                    pool.state(),
-                                    pool.quantity(),
-                                    pool.free(),
-                                    pool.held(),
-                                    pool.sold(),
-                                    pool.withdrawn(),
-                                    pool.waiting(),
-                                    pool.entries()))
-                    .as(story())
-                    .isEqualTo(
-                            List.of(
-                                    model.state,
-                                    model.quantity,
-                                    model.free,
-                                    model.held,
-                                    model.sold,
-                                    model.withdrawn,
-                                    model.waiting(),
-                                    (long) unwritten.size()));
-            assertThat(pool.unwritten()).as(story()).isEqualTo(unwrittenUnits());
-            assertThat(pool.free() + pool.held() + pool.sold() + pool.withdrawn())
-                    .as(story())
-                    .isEqualTo(pool.quantity());
-            assertThat(pool.free() + overbooked).as(story()).isNotNegative();
-        }
-
-        private long unwrittenUnits() {
-            long units = 0;
-            for (var entry : unwritten) {
-                units += entry instanceof Changed changed ? changed.units() : 0;
+            assertThat(List.of(pool.state(), pool.entries())).as(story()).isEqualTo(List.of(model.state, (long) unwritten.size()));
+            for (var it : model.items) {
+                var item = pool.item(it.position);
+                long unwrittenUnits = changes(unwritten).filter(change -> change.admission().item() == it.position).mapToLong(Changed::units).sum();
+                assertThat(item).as(story()).isEqualTo(new RedisPool.Item(!it.state.equals("CLOSED"), it.waiting(), it.quantity, it.free, it.held, it.sold, it.withdrawn, unwrittenUnits));
+                assertThat(item.free() + item.held() + item.sold() + item.withdrawn()).as(story()).isEqualTo(item.quantity());
+                assertThat(item.free() + overbooked).as(story()).isNotNegative();
             }
-            return units;
         }
 
         private void note(Entry entry) {
             unwritten.add(entry);
-            if (entry instanceof Changed changed && changed.change() == Change.ADMITTED) {
-                admitted.put(changed.admission().ticket(), changed.admission());
-            }
+            entry.changes().stream().filter(it -> it.units() > 0).forEach(it -> admitted.put(it.admission().ticket(), it.admission()));
         }
 
         private void note(String call) {
@@ -343,17 +319,15 @@ class ScriptsAgainstModelIT {
             return people.get(random.nextInt(people.size()));
         }
 
-        private PoolRow row(String state, long quantity) {
+        private PoolRow row() {
             return new PoolRow(
                     poolId,
-                    quantity,
-                    0,
-                    perPerson,
+                    model.items.stream().map(it -> new ItemRow(poolId, it.position, it.quantity, 0, perPerson, PoolState.valueOf(it.state))).toList(),
                     hasQueue,
                     0,
                     Instant.EPOCH,
                     null,
-                    PoolState.valueOf(state),
+                    PoolState.valueOf(model.state),
                     null,
                     1);
         }

@@ -52,7 +52,7 @@ class TestShop {
             places.stream()
                     .filter(place -> unwelcome.contains(place.person()))
                     .forEach(place -> refused.put(place, "UNWELCOME"));
-            var welcome = places.stream().filter(place -> !refused.containsKey(place)).toList();
+            var welcome = Admission.byReference(places).stream().map(List::getFirst).filter(place -> !refused.containsKey(place)).toList();
             // Fails if an admission is passed twice.
             jdbc.sql(
                             """
@@ -83,9 +83,9 @@ class TestShop {
         }
 
         @Override
-        public void settled(UUID poolId, long withdrawn) {
+        public void settled(UUID itemId, long withdrawn) {
             jdbc.sql("insert into settled values (:pool, :withdrawn)")
-                    .param("pool", poolId)
+                    .param("pool", itemId)
                     .param("withdrawn", withdrawn)
                     .update();
         }

@@ -37,7 +37,9 @@ class FirstComePools implements ReleasePools {
         var plan = release.plan();
         pools.open(
                 new PoolTerms(
+                        release.item().offerId().value(),
                         release.id().value(),
+                        release.item().position(),
                         plan.quantity(),
                         release.waves().perCustomerMax(),
                         plan.waitingLine(),

@@ -10,7 +10,6 @@ import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.pool.Attempt.Wait;
 import com.winemall.firstcome.pool.Entry;
-import com.winemall.firstcome.pool.Entry.Changed;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lot;
@@ -32,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
 import java.util.concurrent.locks.LockSupport;
 
 /// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An
@@ -210,9 +211,10 @@ public class AdmissionService {
             reply = scripts.status(poolId, person, lot);
         }
         return switch (reply.text(0)) {
-            case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
+            case "WAITING" -> new AdmissionResult.Waiting(reply.positions(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
-            case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
+            case "SAME" -> admitted(reply, person, true);
+            case "PART" -> whole(reply.admission(2, person), reply.positions(1));
             case IN_LOTTERY -> storedLot(poolId, person).orElseGet(AdmissionResult.NotReady::new);
             case "NOT_ENTERED" -> new AdmissionStatus.NotEntered();
             case UNWRITTEN -> stored(poolId, person, new AdmissionResult.NotReady());
@@ -225,12 +227,17 @@ public class AdmissionService {
         };
     }
 
-    /// Takes the person out of the queue, the waiting room or the lottery. A person who was
+    /// Takes the person out of the queues, the waiting room and the lottery. A person who was
     /// admitted in the same moment stays admitted.
     public LeaveResult leave(UUID poolId, UUID person) {
+        return leave(poolId, person, null);
+    }
+
+    /// @param item the only item whose queue the person leaves; null to leave everything
+    public LeaveResult leave(UUID poolId, UUID person, @Nullable Integer item) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var delay = FIRST_DELAY;
-        var result = tryToLeave(poolId, person);
+        var result = tryToLeave(poolId, person, item);
         if (result == LeaveResult.NOT_READY) {
             if (absentPools.get(poolId, this::unlessExpected).isPresent()) {
                 return LeaveResult.NOT_IN_QUEUE;
@@ -239,13 +246,13 @@ public class AdmissionService {
         }
         while (result == LeaveResult.NOT_READY && System.nanoTime() < deadline) {
             delay = waitFor(delay);
-            result = tryToLeave(poolId, person);
+            result = tryToLeave(poolId, person, item);
         }
         return result;
     }
 
-    private LeaveResult tryToLeave(UUID poolId, UUID person) {
-        var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person));
+    private LeaveResult tryToLeave(UUID poolId, UUID person, @Nullable Integer item) {
+        var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person), item);
         return switch (reply.text(0)) {
             // The write is refused if the pool was rebuilt meanwhile. The person is then still in
             // the queue, and has to leave again.
@@ -268,27 +275,13 @@ public class AdmissionService {
 
     private AdmissionResult result(ScriptReply reply, UUID person, Map<String, String> refusals) {
         return switch (reply.text(0)) {
-            case "ADMITTED" -> {
-                var entry = (Changed) reply.entry(1);
-                var refusal = refusals.get(entry.id());
-                yield refusal == null
-                        ? new AdmissionResult.Admitted(entry.admission(), false)
-                        : new AdmissionResult.Refused(refusal);
-            }
-            case "JOINED" -> {
-                var refusal = refusals.get(reply.entry(1).id());
-                if (refusal == null) {
-                    yield new AdmissionResult.Waiting(reply.number(2), false);
-                }
-                leave(reply.poolId(), person);
-                yield new AdmissionResult.Refused(refusal);
-            }
+            case "ADMITTED", "JOINED" -> placed(reply, person, refusals);
             case "ADMITTED_EARLY" ->
-                    new AdmissionResult.Admitted(reply.admission(1, person), false);
-            case "JOINED_EARLY" -> new AdmissionResult.Waiting(reply.number(1), false);
-            case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
+                    admitted(reply, person, false);
+            case "JOINED_EARLY" -> new AdmissionResult.Waiting(reply.positions(1), false);
+            case "WAITING" -> new AdmissionResult.Waiting(reply.positions(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
-            case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
+            case "SAME" -> admitted(reply, person, true);
             case "ALREADY" -> new AdmissionResult.AlreadyIn(reply.admission(1, person));
 
             case "SOLD_OUT" -> new AdmissionResult.SoldOut();
@@ -296,19 +289,53 @@ public class AdmissionService {
             case "PAUSED" -> new AdmissionResult.Paused();
             case "CLOSED" -> new AdmissionResult.Closed();
             case "TOO_MANY" -> new AdmissionResult.TooMany((int) reply.number(1));
+            case "BELOW_MINIMUM" -> new AdmissionResult.BelowMinimum((int) reply.number(1));
             case "KEY_REUSED" -> new AdmissionResult.KeyReused();
             case "UNKNOWN_TICKET" -> new AdmissionResult.UnknownTicket();
             default -> throw new IllegalStateException("unknown reply " + reply.text(0));
         };
     }
 
+    /// Returns the result of an arrival to which Redis has just given units or places in queues.
+    private AdmissionResult placed(ScriptReply reply, UUID person, Map<String, String> refusals) {
+        var entry = reply.entry(1);
+        List<Admission> lines = new ArrayList<>();
+        Map<Integer, Long> positions = new HashMap<>(reply.positions(2));
+        for (var change : entry.changes()) {
+            int item = change.admission().item();
+            if (change.change() == Entry.Change.ADMITTED) {
+                lines.add(change.admission());
+            } else if (refusals.containsKey(entry.id()) || refusals.containsKey(change.id())) {
+                leave(reply.poolId(), person, item);
+            } else {
+                positions.put(item, change.position());
+            }
+        }
+        // The admitted lines come first, and are refused together.
+        var refusal = refusals.get(refusals.containsKey(entry.id()) ? entry.id() : entry.changes().getFirst().id());
+        if (refusal != null) {
+            return new AdmissionResult.Refused(refusal);
+        }
+        return lines.isEmpty() ? new AdmissionResult.Waiting(positions, false) : new AdmissionResult.Admitted(lines, positions, false);
+    }
+
+    private static AdmissionResult.Admitted admitted(ScriptReply reply, UUID person, boolean again) {
+        return new AdmissionResult.Admitted(reply.admissions(2, person), reply.positions(1), again);
+    }
+
+    /// Reads all lines that were admitted with this one. A restored database may lack them.
+    private AdmissionStatus whole(Admission line, Map<Integer, Long> positions) {
+        var lines = admissions.ofReference(line.reference());
+        return lines.isEmpty() || lines.getFirst().number() == null ? new AdmissionResult.NotReady() : new AdmissionResult.Admitted(lines, positions, true);
+    }
+
     private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus otherwise) {
         return admissions
-                .ofPerson(poolId, person)
+                .ofPerson(poolId, person, null)
                 .<AdmissionStatus>map(row ->
                         row.state() == AdmissionState.WAITING
                                 ? new AdmissionResult.NotReady()
-                                : new AdmissionResult.Admitted(row.admission(), true))
+                                : whole(row.admission(), Map.of()))
                 .orElse(otherwise);
     }
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import com.winemall.firstcome.pool.ItemKey;
 import java.util.UUID;
 
 /// Records that the units of admissions were sold or given back. The pool's owner calls these
@@ -51,8 +52,8 @@ public class Admissions {
     /// The admissions keep their receipts, and the part still counts towards each person's limit.
     /// Unknown references are ignored, and a repeated call changes nothing.
     ///
-    /// @param kept the units that each admission keeps, by its reference
-    public void reduce(Map<UUID, Integer> kept) {
+    /// @param kept the units that each admission keeps, by its reference and its item's id
+    public void reduce(Map<UUID, Map<UUID, Integer>> kept) {
         var poolIds = admissions.poolsOf(kept.keySet());
         if (poolIds.isEmpty()) {
             return;
@@ -60,14 +61,15 @@ public class Admissions {
         pools.lock(poolIds);
         admissions
                 .reduce(kept)
-                .forEach((poolId, units) -> {
-                    pools.take(poolId, -units);
-                    AfterCommit.run(() -> dirtyPools.add(poolId));
+                .forEach((item, units) -> {
+                    pools.take(item, -units);
+                    AfterCommit.run(() -> dirtyPools.add(item.poolId()));
                 });
     }
 
+    /// Returns the first line of what has this reference.
     public Optional<Admission> ofReference(UUID reference) {
-        return admissions.ofReference(reference);
+        return admissions.ofReference(reference).stream().findFirst();
     }
 
     /// All admissions, sold and returned ones too, by [Admission#number].
@@ -87,15 +89,15 @@ public class Admissions {
             return;
         }
         pools.lock(poolIds);
-        Map<UUID, Long> units = new HashMap<>();
+        Map<ItemKey, Long> units = new HashMap<>();
         for (var end : admissions.end(references, from, to, code, clock.instant())) {
-            units.merge(end.poolId(), (long) end.quantity() - end.givenBack(), Long::sum);
+            units.merge(new ItemKey(end.poolId(), end.item()), (long) end.quantity() - end.givenBack(), Long::sum);
         }
-        units.forEach((poolId, ended) -> {
+        units.forEach((item, ended) -> {
             if (to == AdmissionState.RELEASED) {
-                pools.take(poolId, -ended);
+                pools.take(item, -ended);
             }
-            AfterCommit.run(() -> dirtyPools.add(poolId));
+            AfterCommit.run(() -> dirtyPools.add(item.poolId()));
         });
     }
 }

@@ -92,7 +92,7 @@ public class Departures extends LeasedCalls<UUID> {
                         where pool.state <> 'SETTLED'
                           and place.person = :person
                           and place.state = 'WAITING'
-                        union all
+                        union
                         select pool_id
                         from pool
                         join lot using (pool_id)

@@ -36,6 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.TransientDataAccessException;
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.PoolState;
+import java.util.stream.Stream;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Stores the entries of many requests in PostgreSQL with one commit.
@@ -66,7 +69,7 @@ public class EntryWriter implements CommitOwner {
     private final Clock clock;
     private final TransactionOperations transaction;
     private final DirtyPools dirtyPools;
-    private final GroupCommit<List<Entry>, List<Optional<String>>> commits;
+    private final GroupCommit<List<Entry>, Map<String, String>> commits;
 
     EntryWriter(
             Lots lots,
@@ -104,10 +107,10 @@ public class EntryWriter implements CommitOwner {
     /// Stores the entries with one commit. If that fails for another reason than an outage, each is
     /// stored alone, so that an entry with an error fails only its own person.
     ///
-    /// @return the reason for each entry that was not stored, by the entry's id
+    /// @return the reason for each entry or change that was not stored, by its id
     public Map<String, String> write(List<Entry> entries) {
         try {
-            return entries.isEmpty() ? Map.of() : writeTogether(entries);
+            return entries.isEmpty() ? Map.of() : commits.commit(entries);
         } catch (RuntimeException e) {
             if (entries.size() == 1 || isOutage(e)) {
                 throw e;
@@ -144,7 +147,7 @@ public class EntryWriter implements CommitOwner {
     /// An entry that fails stays in the pool's stream, where a `ReconcilerWorker` finds it.
     private Map<String, String> writeAlone(Entry entry) {
         try {
-            return writeTogether(List.of(entry));
+            return commits.commit(List.of(entry));
         } catch (RuntimeException e) {
             if (isOutage(e)) {
                 throw e;
@@ -165,22 +168,14 @@ public class EntryWriter implements CommitOwner {
                 || Outage.isCauseOf(failure);
     }
 
-    private Map<String, String> writeTogether(List<Entry> entries) {
-        var results = commits.commit(entries).iterator();
-        Map<String, String> refusals = new HashMap<>();
-        entries.forEach(
-                entry -> results.next().ifPresent(reason -> refusals.put(entry.id(), reason)));
-        return refusals;
-    }
-
-    private List<List<Optional<String>>> writeBatch(List<List<Entry>> requests) {
+    private List<Map<String, String>> writeBatch(List<List<Entry>> requests) {
         List<Entry> entries = requests.stream().flatMap(List::stream).toList();
         var batch = new Batch(entries);
         entries.forEach(batch::decide);
         batch.store();
         AfterCommit.run(() -> acknowledge(entries, batch.refusals));
         return requests.stream()
-                .map(request -> request.stream().map(batch::refusal).toList())
+                .map(batch::refusalsOf)
                 .toList();
     }
 
@@ -213,10 +208,10 @@ public class EntryWriter implements CommitOwner {
         private final Map<Ticket, AdmissionRow> stored = new HashMap<>();
         private final Map<Ticket, AdmissionRow> changed = new LinkedHashMap<>();
 
-        /// The waiting or admitted ticket of each person.
+        /// The waiting or admitted ticket of each person for each item.
         private final Map<Person, Ticket> live = new HashMap<>();
 
-        private final Map<UUID, Long> takenUnits = new HashMap<>();
+        private final Map<ItemKey, Long> takenUnits = new HashMap<>();
         private final Map<Ticket, Long> positions = new HashMap<>();
         private final Map<Ticket, Entry.Changed> admitted = new HashMap<>();
         private final List<Entry.OfLot> changedLots = new ArrayList<>();
@@ -228,9 +223,7 @@ public class EntryWriter implements CommitOwner {
             poolRows = pools.lock(entries.stream().map(Entry::poolId).distinct().toList());
             List<Admission> ofEntries = new ArrayList<>();
             for (var entry : entries) {
-                if (entry instanceof Entry.Changed it) {
-                    ofEntries.add(it.admission());
-                }
+                entry.changes().forEach(it -> ofEntries.add(it.admission()));
             }
             for (var row : admissions.related(ofEntries)) {
                 stored.put(Ticket.of(row.admission()), row);
@@ -238,8 +231,12 @@ public class EntryWriter implements CommitOwner {
             }
         }
 
-        Optional<String> refusal(Entry entry) {
-            return Optional.ofNullable(refusals.get(entry));
+        Map<String, String> refusalsOf(List<Entry> entries) {
+            Map<String, String> byId = new HashMap<>();
+            entries.stream()
+                    .flatMap(entry -> Stream.<Entry>concat(Stream.of(entry), entry.changes().stream()))
+                    .forEach(it -> Optional.ofNullable(refusals.get(it)).ifPresent(reason -> byId.put(it.id(), reason)));
+            return byId;
         }
 
         void decide(Entry entry) {
@@ -250,20 +247,34 @@ public class EntryWriter implements CommitOwner {
                 refusals.put(entry, STALE);
                 return;
             }
-            switch (entry) {
-                case Entry.Changed decision -> {
-                    switch (decision.change()) {
-                        case ADMITTED -> admit(decision, pool);
-                        case JOINED -> join(decision, pool);
-                        case LEFT -> leave(decision);
-                    }
+            if (entry instanceof Entry.OfLot lot) {
+                changedLots.add(lot);
+            }
+            // The lines of one admission are refused together.
+            var refusal = entry.changes().stream()
+                    .filter(it -> it.change() == Entry.Change.ADMITTED)
+                    .flatMap(it -> whyNot(it.admission(), pool).stream())
+                    .findFirst();
+            for (var decision : entry.changes()) {
+                switch (decision.change()) {
+                    case ADMITTED -> admit(decision, refusal.orElse(null));
+                    case JOINED -> join(decision, pool);
+                    case LEFT -> leave(decision);
                 }
-                case Entry.OfLot change -> changedLots.add(change);
-                case Entry.Closing _ -> {}
             }
         }
 
-        private void admit(Entry.Changed entry, PoolRow pool) {
+        private Optional<String> whyNot(Admission admission, PoolRow pool) {
+            var other = live.get(Person.of(admission));
+            if (other != null && !other.equals(Ticket.of(admission))) {
+                return Optional.of("ALREADY_IN");
+            }
+            long units = takenUnits.getOrDefault(admission.itemKey(), 0L) + admission.quantity();
+            return units > pool.free(admission.item()) ? Optional.of(SOLD_OUT) : Optional.empty();
+        }
+
+        /// @param refusal does not apply to an admission that is stored already
+        private void admit(Entry.Changed entry, @Nullable String refusal) {
             var admission = entry.admission();
             var ticket = Ticket.of(admission);
             var row = row(ticket);
@@ -271,16 +282,10 @@ public class EntryWriter implements CommitOwner {
                 if (row.state() == AdmissionState.REFUSED) {
                     refusals.put(entry, String.valueOf(row.code()));
                 }
-                return;
-            }
-            var other = live.get(Person.of(admission));
-            long units = takenUnits.getOrDefault(pool.poolId(), 0L) + admission.quantity();
-            if (other != null && !other.equals(ticket)) {
-                refuse(entry, "ALREADY_IN");
-            } else if (pool.taken() + units > pool.quantity()) {
-                refuse(entry, SOLD_OUT);
+            } else if (refusal != null) {
+                refuse(entry, refusal);
             } else {
-                takenUnits.put(pool.poolId(), units);
+                takenUnits.merge(admission.itemKey(), (long) admission.quantity(), Long::sum);
                 admitted.put(ticket, entry);
                 change(admission, AdmissionState.ADMITTED, null);
             }
@@ -292,7 +297,7 @@ public class EntryWriter implements CommitOwner {
             if (row(ticket) != null) {
                 return;
             }
-            if (pool.isOver()) {
+            if (pool.isOver() || pool.item(admission.item()).filter(it -> it.state() == PoolState.SETTLED).isPresent()) {
                 change(admission, AdmissionState.LEFT, UNSERVED);
             } else if (live.containsKey(Person.of(admission))) {
                 refusals.put(entry, "ALREADY_IN");
@@ -341,7 +346,7 @@ public class EntryWriter implements CommitOwner {
                                     Objects.requireNonNull(admitted.get(Ticket.of(admission))),
                                     reason);
                             takenUnits.merge(
-                                    admission.poolId(), (long) -admission.quantity(), Long::sum);
+                                    admission.itemKey(), (long) -admission.quantity(), Long::sum);
                         });
             }
             if (!changed.isEmpty()) {
@@ -386,7 +391,7 @@ public class EntryWriter implements CommitOwner {
         private QueuePosition position(Admission admission) {
             long position = Objects.requireNonNull(positions.get(Ticket.of(admission)));
             return new QueuePosition(
-                    admission.poolId(), admission.person(), admission.ticket(), position);
+                    admission.poolId(), admission.item(), admission.person(), admission.ticket(), position);
         }
 
         private static <T> void notifyOwner(List<T> people, Consumer<List<T>> method) {
@@ -403,10 +408,10 @@ public class EntryWriter implements CommitOwner {
         }
     }
 
-    private record Person(UUID poolId, UUID id) {
+    private record Person(ItemKey item, UUID id) {
 
         static Person of(Admission admission) {
-            return new Person(admission.poolId(), admission.person());
+            return new Person(admission.itemKey(), admission.person());
         }
     }
 }

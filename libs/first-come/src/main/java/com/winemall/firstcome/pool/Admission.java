@@ -2,10 +2,16 @@ package com.winemall.firstcome.pool;
 
 import java.time.Instant;
 import java.util.UUID;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Collection;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One person's place in a pool, waiting or admitted.
+/// One person's place for one item of a pool, waiting or admitted. A person who is admitted to
+/// several items at once has one for each, all with the same reference and number.
 ///
+/// @param item its position in the pool
 /// @param ticket the order of arrival
 /// @param reference the id of what the admission becomes, such as an order
 /// @param request identifies a repeated request
@@ -19,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param admittedAt equal to `arrivedAt` unless the person waited in the queue
 public record Admission(
         UUID poolId,
+        int item,
         long ticket,
         UUID person,
         UUID reference,
@@ -28,6 +35,17 @@ public record Admission(
         @Nullable Long number,
         Instant arrivedAt,
         @Nullable Instant admittedAt) {
+
+    /// Groups the admissions that were given together, and keeps their order.
+    public static Collection<List<Admission>> byReference(List<Admission> admissions) {
+        return admissions.stream()
+                .collect(Collectors.groupingBy(Admission::reference, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    public ItemKey itemKey() {
+        return new ItemKey(poolId, item);
+    }
 
     /// Returns whether the person has asked for these units.
     public boolean answers(int asked, boolean acceptsFewer) {

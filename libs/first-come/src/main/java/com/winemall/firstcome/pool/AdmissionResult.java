@@ -1,5 +1,8 @@
 package com.winemall.firstcome.pool;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Collections;
 import java.time.Duration;
 
 /// The answer to a request for units. Sales respond differently to nearly every case. Coupon
@@ -8,14 +11,37 @@ public sealed interface AdmissionResult {
 
     /// The person has the units.
     ///
+    /// @param lines one for each item that the person got
+    /// @param positions in the queues of other items, by the item
     /// @param again whether the request was repeated
-    record Admitted(Admission admission, boolean again)
-            implements AdmissionResult, AdmissionStatus {}
+    record Admitted(List<Admission> lines, Map<Integer, Long> positions, boolean again)
+            implements AdmissionResult, AdmissionStatus {
 
-    /// The person is in the pool's queue.
+        public Admitted(Admission only, boolean again) {
+            this(List.of(only), Map.of(), again);
+        }
+
+        /// Returns the first line, which has the reference, the number and the times of all.
+        public Admission admission() {
+            return lines.getFirst();
+        }
+    }
+
+    /// The person is in the queue of at least one item.
     ///
-    /// @param position from 1
-    record Waiting(long position, boolean again) implements AdmissionResult, AdmissionStatus {}
+    /// @param positions from 1, by the item
+    record Waiting(Map<Integer, Long> positions, boolean again) implements AdmissionResult, AdmissionStatus {
+
+        /// A position in the queue of the first item.
+        public Waiting(long position, boolean again) {
+            this(Map.of(0, position), again);
+        }
+
+        /// Returns the best of the positions.
+        public long position() {
+            return Collections.min(positions.values());
+        }
+    }
 
     /// More people arrive than the pool's rate allows. The person has to come back.
     ///
@@ -42,6 +68,9 @@ public sealed interface AdmissionResult {
 
     /// The request is for more units than one person may have.
     record TooMany(int perPerson) implements AdmissionResult {}
+
+    /// @param minimum that of the [Arrival], or less if the person cannot get as much
+    record BelowMinimum(int minimum) implements AdmissionResult {}
 
     /// An earlier request with the same key was for another quantity.
     record KeyReused() implements AdmissionResult {}

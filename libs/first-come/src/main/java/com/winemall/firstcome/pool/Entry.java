@@ -1,5 +1,6 @@
 package com.winemall.firstcome.pool;
 
+import java.util.List;
 import java.util.UUID;
 
 /// An entry of a pool's stream: a decision of Redis that PostgreSQL has to store.
@@ -13,6 +14,16 @@ public sealed interface Entry {
     /// The pool's epoch when it was decided.
     int epoch();
 
+    /// Returns its changes of admissions.
+    default List<Changed> changes() {
+        return List.of();
+    }
+
+    /// One decision about several items of one person.
+    ///
+    /// @param changes their ids are not in the stream, and only name their refusals
+    record Together(UUID poolId, String id, int epoch, List<Changed> changes) implements Entry {}
+
     /// @param position in the queue, if the person joined it
     /// @param unserved whether the person left because the units will not suffice
     record Changed(
@@ -24,6 +35,11 @@ public sealed interface Entry {
             long position,
             boolean unserved)
             implements Entry {
+
+        @Override
+        public List<Changed> changes() {
+            return List.of(this);
+        }
 
         /// Units that Redis counts as unwritten until the entry is stored.
         public int units() {

@@ -3,6 +3,8 @@ package com.winemall.firstcome.pool;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
+import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A person's part in the [Lottery] of one opening.
@@ -10,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param drawAt the opening
 /// @param hash the lot with the lower hash is drawn first. It must not be shown before the pool has
 ///   closed.
-/// @param quantity the units that the person has asked for
+/// @param units that the person has asked for, by the item
 /// @param reference of the [Admission] that the lot may become
 /// @param arrival the request that the draw decides, as `enter.lua` has encoded it
 public record Lot(
@@ -18,7 +20,8 @@ public record Lot(
         UUID person,
         Instant drawAt,
         String hash,
-        int quantity,
+        Map<Integer, Integer> units,
+        boolean acceptsFewer,
         UUID reference,
         State state,
         String arrival) {
@@ -33,13 +36,19 @@ public record Lot(
 
     public static Lot of(UUID poolId, State state, String arrival) {
         var fields = JsonMapper.shared().readTree(arrival);
+        Map<Integer, Integer> units = new TreeMap<>();
+        for (var line : fields.required("lines")) {
+            units.put(line.required("item").asInt(), line.required("quantity").asInt());
+        }
+        units.values().removeIf(quantity -> quantity == 0);
         return new Lot(
                 poolId,
                 UUID.fromString(fields.required("person").asString()),
                 Instant.EPOCH.plus(
                         Long.parseLong(fields.required("draw_at").asString()), ChronoUnit.MICROS),
                 fields.required("lot").asString(),
-                Integer.parseInt(fields.required("quantity").asString()),
+                units,
+                fields.required("accepts_fewer").asString().equals("1"),
                 UUID.fromString(fields.required("reference").asString()),
                 state,
                 arrival);

@@ -9,7 +9,8 @@ import java.util.UUID;
 /// each change, in the transaction that stores the change.
 public interface PoolOwner {
 
-    /// Creates what the admissions stand for, such as orders or coupons.
+    /// Creates what the admissions stand for, such as orders or coupons. Admissions with the same
+    /// reference come in the same call, and have to be refused together.
     ///
     /// @return the refused admissions, with the reason; their units are given back
     Map<Admission, String> admitted(List<Admission> admissions);
@@ -39,17 +40,17 @@ public interface PoolOwner {
 
     /// The queue has moved. Not part of a transaction, and not repeated if it fails.
     ///
-    /// @param head the first people in the queue, in order
+    /// @param head the first people in each queue, in order
     /// @param at when they had these positions; they may have been admitted since
     void moved(List<QueuePosition> head, Instant at);
 
-    /// Called before the pool is locked to be settled, perhaps more than once. If the owner changes
+    /// Called before the pool is locked to settle items, perhaps more than once. If the owner changes
     /// pools elsewhere while it holds a lock of its own, it must take that lock here. The two locks
     /// are then always taken in the same order, which avoids deadlocks.
     default void settling(UUID poolId) {}
 
-    /// The pool is closed and all its admissions are stored.
+    /// An item is closed, alone or with its pool, and all its admissions are stored.
     ///
     /// @param withdrawn units that were not given out
-    void settled(UUID poolId, long withdrawn);
+    void settled(UUID itemId, long withdrawn);
 }

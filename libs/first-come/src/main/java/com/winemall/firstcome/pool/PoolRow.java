@@ -2,16 +2,16 @@ package com.winemall.firstcome.pool;
 
 import java.time.Instant;
 import java.util.UUID;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A row of `pool`.
 ///
-/// @param taken units that are admitted or sold
+/// @param items in the order of their positions
 public record PoolRow(
         UUID poolId,
-        long quantity,
-        long taken,
-        int perPerson,
+        List<ItemRow> items,
         boolean hasQueue,
         int rate,
         Instant opensAt,
@@ -19,6 +19,19 @@ public record PoolRow(
         PoolState state,
         @Nullable String pauseReason,
         int epoch) {
+
+    public Optional<ItemRow> item(int position) {
+        return items.stream().filter(it -> it.position() == position).findAny();
+    }
+
+    public Optional<ItemRow> item(UUID itemId) {
+        return items.stream().filter(it -> it.itemId().equals(itemId)).findAny();
+    }
+
+    /// Returns the units of an item to which admissions can still be stored.
+    public long free(int position) {
+        return item(position).filter(it -> it.state() != PoolState.SETTLED).map(ItemRow::free).orElse(0L);
+    }
 
     public boolean isOver() {
         return state == PoolState.CLOSED || state == PoolState.SETTLED;

@@ -3,6 +3,8 @@ package com.winemall.firstcome.pool;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
+/// The counts of one item of a pool.
+///
 /// @param held units that are admitted and neither sold nor given back
 /// @param withdrawn units that were left when the pool closed, or were given back later
 /// @param waiting people in the queue

@@ -4,4 +4,9 @@ import java.util.UUID;
 
 /// @param ticket of the [Admission]; the lowest in the queue is first
 /// @param position from 1; it never grows
-public record QueuePosition(UUID poolId, UUID person, long ticket, long position) {}
+public record QueuePosition(UUID poolId, int item, UUID person, long ticket, long position) {
+
+    public ItemKey itemKey() {
+        return new ItemKey(poolId, item);
+    }
+}

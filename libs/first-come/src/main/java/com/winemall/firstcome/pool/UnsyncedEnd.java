@@ -10,6 +10,7 @@ import java.util.UUID;
 /// @param epoch of the pool when it ended
 public record UnsyncedEnd(
         UUID poolId,
+        int item,
         long ticket,
         UUID person,
         int quantity,

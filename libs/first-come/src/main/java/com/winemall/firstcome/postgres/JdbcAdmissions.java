@@ -21,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import com.winemall.firstcome.pool.ItemKey;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The table `place`.
@@ -29,7 +32,7 @@ public class JdbcAdmissions {
     private static final String COLUMNS =
             """
             select pool_id, ticket, person, reference, request, quantity, state, number, arrived_at,
-                   admitted_at, code, up_to, given_back
+                   admitted_at, code, up_to, given_back, item
             from place
             """;
 
@@ -71,7 +74,7 @@ public class JdbcAdmissions {
                         """
                         insert into place (pool_id, ticket, person, reference, request, quantity,
                             state, number, from_queue, arrived_at, admitted_at, ended_at, code,
-                            untold_epoch, up_to)
+                            untold_epoch, up_to, item)
                         select pool_id, ticket, person, reference, request, quantity, state,
                             number, from_queue, arrived_at, admitted_at,
                             case when state in ('LEFT', 'REFUSED') then :now::timestamptz end,
@@ -79,12 +82,12 @@ public class JdbcAdmissions {
                             case when state = 'REFUSED'
                                 then (select epoch from pool where pool.pool_id = written.pool_id)
                             end,
-                            up_to
+                            up_to, item
                         from unnest(:pools::uuid[], :tickets, :people::uuid[], :references::uuid[],
                             :requests, :quantities, :states, :numbers::bigint[], :fromQueue,
-                            :arrived::timestamptz[], :admitted::timestamptz[], :codes, :upTo)
+                            :arrived::timestamptz[], :admitted::timestamptz[], :codes, :upTo, :items)
                             as written (pool_id, ticket, person, reference, request, quantity,
-                                state, number, from_queue, arrived_at, admitted_at, code, up_to)
+                                state, number, from_queue, arrived_at, admitted_at, code, up_to, item)
                         on conflict (pool_id, ticket) do update
                         set state = excluded.state, number = excluded.number,
                             from_queue = excluded.from_queue, admitted_at = excluded.admitted_at,
@@ -104,11 +107,13 @@ public class JdbcAdmissions {
                 .param("arrived", texts(rows, row -> row.admission().arrivedAt()))
                 .param("admitted", texts(rows, row -> row.admission().admittedAt()))
                 .param("codes", texts(rows, AdmissionRow::code))
+                .param("items", ints(rows, row -> row.admission().item()))
                 .param("upTo", ints(rows, row -> row.admission().upTo()))
                 .update();
     }
 
-    /// Ends the admissions that are in one of the states `from`.
+    /// Ends the admissions that are in one of the states `from`. Only the first line of each gets
+    /// the code, so that its end is counted once.
     public List<UnsyncedEnd> end(
             Collection<UUID> references,
             List<AdmissionState> from,
@@ -118,13 +123,17 @@ public class JdbcAdmissions {
         return jdbc.sql(
                         """
                         update place
-                        set state = :to, code = :code, ended_at = :now::timestamptz,
+                        set state = :to, ended_at = :now::timestamptz,
+                            code = case when exists (select from place line
+                                                     where line.reference = place.reference
+                                                       and line.item < place.item)
+                                        then '' else :code end,
                             untold_epoch = pool.epoch
                         from pool
                         where reference = any(:references::uuid[]) and place.state = any(:from)
                           and pool.pool_id = place.pool_id
                         returning place.pool_id, ticket, person, place.quantity, place.state, code,
-                            untold_epoch, given_back
+                            untold_epoch, given_back, item
                         """)
                 .param("references", texts(references, reference -> reference))
                 .param("from", texts(from, state -> state))
@@ -138,39 +147,47 @@ public class JdbcAdmissions {
     /// Lowers the units that held or sold admissions keep. A code that Redis has counted is
     /// removed, so that a rebuild does not count it again.
     ///
-    /// @return the units that have come back, by their pool
-    public Map<UUID, Long> reduce(Map<UUID, Integer> kept) {
-        Map<UUID, Long> units = new HashMap<>();
+    /// @return the units that have come back, by their item
+    public Map<ItemKey, Long> reduce(Map<UUID, Map<UUID, Integer>> kept) {
+        record Line(UUID reference, UUID itemId, int units) {}
+        List<Line> lines = new ArrayList<>();
+        kept.forEach((reference, items) -> items.forEach((itemId, left) -> lines.add(new Line(reference, itemId, left))));
+        Map<ItemKey, Long> units = new HashMap<>();
         jdbc.sql(
                         """
                         update place
                         set given_back = was.quantity - kept, untold_epoch = pool.epoch,
                             code = case when was.untold_epoch is null then '' else was.code end
-                        from unnest(:references::uuid[], :kept) as reduced (reference, kept)
-                        join place as was using (reference)
+                        from unnest(:references::uuid[], :items::uuid[], :kept)
+                            as reduced (reference, item_id, kept)
+                        join pool_item using (item_id)
+                        join place as was using (reference, pool_id, item)
                         join pool using (pool_id)
-                        where place.reference = was.reference and was.state in ('ADMITTED', 'SOLD')
+                        where place.reference = was.reference and place.item = was.item
+                          and was.state in ('ADMITTED', 'SOLD')
                           and was.quantity - was.given_back > kept
-                        returning place.pool_id, place.given_back - was.given_back as units
+                        returning place.pool_id, place.item, place.given_back - was.given_back as units
                         """)
-                .param("references", texts(kept.entrySet(), Map.Entry::getKey))
-                .param("kept", ints(kept.entrySet(), Map.Entry::getValue))
+                .param("references", texts(lines, Line::reference))
+                .param("items", texts(lines, Line::itemId))
+                .param("kept", ints(lines, Line::units))
                 .query(row -> {
                     units.merge(
-                            row.getObject("pool_id", UUID.class), row.getLong("units"), Long::sum);
+                            readItem(row), row.getLong("units"), Long::sum);
                 });
         return units;
     }
 
-    /// Takes all people out of the queue.
+    /// Takes all people out of the queues of the settled items.
     public List<Admission> endWaiting(UUID poolId, Instant now) {
         return jdbc.sql(
                         """
                         update place
                         set state = 'LEFT', code = 'unserved', ended_at = :now::timestamptz
                         where pool_id = :id and state = 'WAITING'
+                          and item in (select item from pool_item where pool_id = :id and state = 'SETTLED')
                         returning pool_id, ticket, person, reference, request, quantity, state,
-                            number, arrived_at, admitted_at, code, up_to
+                            number, arrived_at, admitted_at, code, up_to, item
                         """)
                 .param("id", poolId)
                 .param("now", now.toString())
@@ -188,34 +205,39 @@ public class JdbcAdmissions {
                 .list();
     }
 
-    public Optional<Admission> ofReference(UUID reference) {
-        return jdbc.sql(COLUMNS + "where reference = :reference")
+    public List<Admission> ofReference(UUID reference) {
+        return jdbc.sql(COLUMNS + "where reference = :reference order by item")
                 .param("reference", reference)
                 .query(JdbcAdmissions::readAdmission)
-                .optional();
+                .list();
     }
 
     /// Returns the person's latest admission that is waiting, admitted or sold.
-    public Optional<AdmissionRow> ofPerson(UUID poolId, UUID person) {
+    ///
+    /// @param item null for any
+    public Optional<AdmissionRow> ofPerson(UUID poolId, UUID person, @Nullable Integer item) {
         return jdbc.sql(
                         COLUMNS
                                 + """
                                 where pool_id = :id and person = :person
+                                  and item = coalesce(:item::integer, item)
                                   and state in ('WAITING', 'ADMITTED', 'SOLD')
                                 order by ticket desc limit 1
                                 """)
                 .param("id", poolId)
                 .param("person", person)
+                .param("item", item)
                 .query(JdbcAdmissions::readRow)
                 .optional();
     }
 
+    /// Exceeds the limit to return all lines of the last number.
     public List<Admission> admitted(UUID poolId, long after, int limit) {
         return jdbc.sql(
                         COLUMNS
                                 + """
                                 where pool_id = :id and number > :after
-                                order by number limit :limit
+                                order by number fetch first (:limit) rows with ties
                                 """)
                 .param("id", poolId)
                 .param("after", after)
@@ -263,7 +285,7 @@ public class JdbcAdmissions {
     /// Returns what [#last] would be if no ticket and no number were left out.
     public LastGiven counts(UUID poolId) {
         return jdbc.sql(
-                        "select count(*) as tickets, count(number) as numbers from place where pool_id = :id")
+                        "select count(*) as tickets, count(distinct number) as numbers from place where pool_id = :id")
                 .param("id", poolId)
                 .query((row, _) -> new LastGiven(row.getLong("tickets"), row.getLong("numbers")))
                 .single();
@@ -272,7 +294,7 @@ public class JdbcAdmissions {
     public List<UnsyncedEnd> unsynced(UUID poolId, int limit) {
         return jdbc.sql(
                         """
-                        select pool_id, ticket, person, quantity, state, code, untold_epoch, given_back
+                        select pool_id, item, ticket, person, quantity, state, code, untold_epoch, given_back
                         from place where pool_id = :id and untold_epoch is not null
                         order by ended_at, ticket limit :limit
                         """)
@@ -316,28 +338,24 @@ public class JdbcAdmissions {
                 .update();
     }
 
-    public Sums sums(UUID poolId) {
-        return sums(List.of(poolId)).getOrDefault(poolId, Sums.NONE);
-    }
-
-    /// Reads all admissions of these pools. Pools without admissions are missing in the result.
-    public Map<UUID, Sums> sums(Collection<UUID> poolIds) {
-        Map<UUID, Sums> sums = new HashMap<>();
+    /// Reads all admissions of these pools. Items without admissions are missing in the result.
+    public Map<ItemKey, Sums> sums(Collection<UUID> poolIds) {
+        Map<ItemKey, Sums> sums = new HashMap<>();
         jdbc.sql(
                         """
-                        select pool_id,
+                        select pool_id, item,
                                coalesce(sum(quantity - given_back) filter (where state = 'ADMITTED'), 0) as held,
                                coalesce(sum(quantity - given_back) filter (where state = 'SOLD'), 0) as sold,
                                count(*) filter (where state = 'WAITING') as waiting,
                                coalesce(sum(%s) filter (where untold_epoch is not null), 0) as unsynced
                         from place where pool_id = any(:ids::uuid[])
-                        group by pool_id
+                        group by pool_id, item
                         """
                                 .formatted(UNTOLD_UNITS))
                 .param("ids", texts(poolIds, id -> id))
                 .query(row -> {
                     sums.put(
-                            row.getObject("pool_id", UUID.class),
+                            readItem(row),
                             new Sums(
                                     row.getLong("held"),
                                     row.getLong("sold"),
@@ -348,21 +366,27 @@ public class JdbcAdmissions {
     }
 
     /// Released units that Redis still counts as held or sold.
-    public long unsyncedUnits(UUID poolId) {
+    public long unsyncedUnits(UUID poolId, int item) {
         return jdbc.sql(
                         """
                         select coalesce(sum(%s), 0) from place
-                        where pool_id = :id and untold_epoch is not null
+                        where pool_id = :id and item = :item and untold_epoch is not null
                         """
                                 .formatted(UNTOLD_UNITS))
                 .param("id", poolId)
+                .param("item", item)
                 .query(Long.class)
                 .single();
+    }
+
+    private static ItemKey readItem(ResultSet row) throws SQLException {
+        return new ItemKey(row.getObject("pool_id", UUID.class), row.getInt("item"));
     }
 
     private static Admission readAdmission(ResultSet row, int number) throws SQLException {
         return new Admission(
                 row.getObject("pool_id", UUID.class),
+                row.getInt("item"),
                 row.getLong("ticket"),
                 row.getObject("person", UUID.class),
                 row.getObject("reference", UUID.class),
@@ -385,6 +409,7 @@ public class JdbcAdmissions {
     private static UnsyncedEnd readEnd(ResultSet row, int number) throws SQLException {
         return new UnsyncedEnd(
                 row.getObject("pool_id", UUID.class),
+                row.getInt("item"),
                 row.getLong("ticket"),
                 row.getObject("person", UUID.class),
                 row.getInt("quantity"),

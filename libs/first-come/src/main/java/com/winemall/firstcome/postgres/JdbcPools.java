@@ -20,17 +20,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.ItemRow;
+import java.util.ArrayList;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The tables `pool`, `pool_second` and `pool_total`.
+/// The tables `pool`, `pool_item`, `pool_second` and `pool_total`.
 public class JdbcPools {
-
-    private static final String COLUMNS =
-            """
-            select pool_id, quantity, taken, per_person, has_queue, rate, opens_at, closes_at, state,
-                   pause_reason, epoch
-            from pool
-            """;
 
     private final JdbcClient jdbc;
 
@@ -38,52 +34,89 @@ public class JdbcPools {
         this.jdbc = jdbc;
     }
 
+    /// Adds the pool and the item, unless they exist. Call it in a transaction.
     public void insert(PoolTerms terms) {
         jdbc.sql(
                         """
-                        insert into pool (pool_id, quantity, per_person, has_queue, rate, opens_at, closes_at)
-                        values (:id, :quantity, :perPerson, :line, :rate, :opensAt, :closesAt)
+                        insert into pool (pool_id, has_queue, rate, opens_at, closes_at)
+                        values (:id, :line, :rate, :opensAt, :closesAt)
                         on conflict (pool_id) do nothing
                         """)
                 .param("id", terms.poolId())
-                .param("quantity", terms.quantity())
-                .param("perPerson", terms.perPerson())
                 .param("line", terms.hasQueue())
                 .param("rate", terms.rate())
                 .param("opensAt", utc(terms.opensAt()))
                 .param("closesAt", utc(terms.closesAt()))
                 .update();
+        lock(List.of(terms.poolId()));
+        int added = jdbc.sql(
+                        """
+                        insert into pool_item (item_id, pool_id, item, quantity, per_person)
+                        values (:itemId, :id, :item, :quantity, :perPerson)
+                        on conflict (item_id) do nothing
+                        """)
+                .param("itemId", terms.itemId())
+                .param("id", terms.poolId())
+                .param("item", terms.item())
+                .param("quantity", terms.quantity())
+                .param("perPerson", terms.perPerson())
+                .update();
+        if (added == 1) {
+            // An item that comes too late admits no person, but its owner waits for it to settle.
+            changeState(terms.poolId(), List.of(PoolState.SETTLED), PoolState.CLOSED, null);
+        }
     }
 
     public Optional<PoolRow> find(UUID poolId) {
-        return jdbc.sql(COLUMNS + "where pool_id = :id")
-                .param("id", poolId)
-                .query(JdbcPools::read)
-                .optional();
+        return select("pool_id = any(:ids::uuid[])", List.of(poolId)).stream().findAny();
     }
 
-    public List<PoolRow> findAll(Collection<UUID> poolIds) {
-        return jdbc.sql(COLUMNS + "where pool_id = any(:ids::uuid[])")
-                .param("ids", texts(poolIds, id -> id))
-                .query(JdbcPools::read)
-                .list();
+    /// Returns the pools that have these items.
+    public List<PoolRow> ofItems(Collection<UUID> itemIds) {
+        return select("pool_id in (select pool_id from pool_item where item_id = any(:ids::uuid[]))", itemIds);
     }
 
-    /// Locks pools in the order of their ids.
+    public Optional<PoolRow> ofItem(UUID itemId) {
+        return ofItems(List.of(itemId)).stream().findAny();
+    }
+
+    /// Locks pools in the order of their ids. They are read by a second statement, because one that
+    /// has waited for a lock would see the items as they were before.
     public Map<UUID, PoolRow> lock(Collection<UUID> poolIds) {
-        return jdbc
-                .sql(COLUMNS + "where pool_id = any(:ids::uuid[]) order by pool_id for update")
+        var locked = jdbc.sql("select pool_id from pool where pool_id = any(:ids::uuid[]) order by pool_id for update")
                 .param("ids", texts(poolIds, id -> id))
-                .query(JdbcPools::read)
-                .list()
-                .stream()
+                .query((row, _) -> row.getObject("pool_id", UUID.class))
+                .list();
+        return select("pool_id = any(:ids::uuid[])", locked).stream()
                 .collect(Collectors.toMap(PoolRow::poolId, pool -> pool));
     }
 
     public List<PoolRow> unsettled() {
-        return jdbc.sql(COLUMNS + "where state <> 'SETTLED' order by pool_id")
-                .query(JdbcPools::read)
-                .list();
+        return select("pool.state <> 'SETTLED'", List.of());
+    }
+
+    private List<PoolRow> select(String condition, Collection<UUID> ids) {
+        List<PoolRow> pools = new ArrayList<>();
+        List<ItemRow> items = new ArrayList<>();
+        jdbc.sql(
+                        """
+                        select pool_id, has_queue, rate, opens_at, closes_at, pool.state, pause_reason,
+                               epoch, item_id, item, quantity, taken, per_person,
+                               coalesce(nullif(pool_item.state, 'OPEN'), pool.state) as item_state,
+                               item = max(item) over (partition by pool_id) as is_last
+                        from pool join pool_item using (pool_id)
+                        where %s
+                        order by pool_id, item
+                        """.formatted(condition))
+                .param("ids", texts(ids, id -> id))
+                .query(row -> {
+                    items.add(readItem(row));
+                    if (row.getBoolean("is_last")) {
+                        pools.add(read(row, List.copyOf(items)));
+                        items.clear();
+                    }
+                });
+        return pools;
     }
 
     /// @return whether the pool was in one of the states `from`
@@ -103,13 +136,14 @@ public class JdbcPools {
     }
 
     /// @return whether the pool was not closed yet
-    public boolean closeAt(UUID poolId, Instant closesAt) {
+    public boolean closeAt(UUID itemId, Instant closesAt) {
         return jdbc.sql(
                                 """
                                 update pool set closes_at = :closesAt
-                                where pool_id = :id and state in ('OPEN', 'PAUSED')
+                                where pool_id = (select pool_id from pool_item where item_id = :id)
+                                  and state in ('OPEN', 'PAUSED')
                                 """)
-                        .param("id", poolId)
+                        .param("id", itemId)
                         .param("closesAt", utc(closesAt))
                         .update()
                 == 1;
@@ -127,48 +161,38 @@ public class JdbcPools {
                 .update();
     }
 
-    public void grow(UUID poolId, long units) {
-        jdbc.sql("update pool set quantity = quantity + :units where pool_id = :id")
-                .param("id", poolId)
+    /// Like all changes of an item, this needs the lock of its pool.
+    public void changeItemState(UUID itemId, PoolState to) {
+        jdbc.sql("update pool_item set state = :to where item_id = :id")
+                .param("id", itemId)
+                .param("to", to.name())
+                .update();
+    }
+
+    /// @param units added, or negative if taken away
+    public void resize(UUID itemId, long units) {
+        jdbc.sql(
+                        """
+                        update pool_item
+                        set quantity = quantity + :units, overdrawn = greatest(0, taken - quantity - :units)
+                        where item_id = :id
+                        """)
+                .param("id", itemId)
                 .param("units", units)
                 .update();
     }
 
-    /// @return whether the pool was not closed, and had that many free units
-    public boolean shrink(UUID poolId, long units) {
-        return jdbc.sql(
-                                """
-                                update pool set quantity = quantity - :units
-                                where pool_id = :id and state in ('OPEN', 'PAUSED') and taken <= quantity - :units
-                                """)
-                        .param("id", poolId)
-                        .param("units", units)
-                        .update()
-                == 1;
-    }
-
-    public boolean cut(UUID poolId, long units) {
-        return jdbc.sql(
-                                """
-                                update pool set quantity = quantity - :units, overdrawn = greatest(0, taken - quantity + :units)
-                                where pool_id = :id and state in ('OPEN', 'PAUSED')
-                                """)
-                        .param("id", poolId)
-                        .param("units", units)
-                        .update()
-                == 1;
-    }
-
     /// @param units newly admitted, or negative if given back
-    public void take(UUID poolId, long units) {
+    public void take(ItemKey item, long units) {
         jdbc.sql(
                         """
-                        update pool
+                        update pool_item
                         set taken = taken + :units,
                             overdrawn = least(overdrawn, greatest(0, taken + :units - quantity))
-                        where pool_id = :id
+                        where pool_id = :id and item = :item
                         """)
-                .param("id", poolId)
+                .param("id", item.poolId())
+                .param("item", item.item())
                 .param("units", units)
                 .update();
     }
@@ -205,7 +229,7 @@ public class JdbcPools {
         jdbc.sql(
                         """
                         insert into pool_second (pool_id, at, code, count)
-                        select pool_id, date_trunc('second', admitted_at), 'admitted', count(*)
+                        select pool_id, date_trunc('second', admitted_at), 'admitted', count(distinct number)
                         from place
                         where pool_id = :id and number is not null
                         group by pool_id, date_trunc('second', admitted_at)
@@ -281,12 +305,15 @@ public class JdbcPools {
                 .list();
     }
 
-    private static PoolRow read(ResultSet row, int number) throws SQLException {
+    private static ItemRow readItem(ResultSet row) throws SQLException {
+        return new ItemRow(row.getObject("item_id", UUID.class), row.getInt("item"), row.getLong("quantity"),
+                row.getLong("taken"), row.getInt("per_person"), PoolState.valueOf(row.getString("item_state")));
+    }
+
+    private static PoolRow read(ResultSet row, List<ItemRow> items) throws SQLException {
         return new PoolRow(
                 row.getObject("pool_id", UUID.class),
-                row.getLong("quantity"),
-                row.getLong("taken"),
-                row.getInt("per_person"),
+                items,
                 row.getBoolean("has_queue"),
                 row.getInt("rate"),
                 instant(row, "opens_at"),

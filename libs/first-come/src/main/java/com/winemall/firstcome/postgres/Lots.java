@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The table `lot`.
@@ -48,18 +49,18 @@ public class Lots {
         }
         jdbc.sql(
                         """
-                        insert into lot (pool_id, person, draw_at, hash, quantity, reference, state,
+                        insert into lot (pool_id, person, draw_at, hash, items, reference, state,
                             arrival, epoch, version)
                         select distinct on (pool_id, person, draw_at)
-                            pool_id, person, draw_at, hash, quantity, reference, state, arrival,
+                            pool_id, person, draw_at, hash, items::integer[], reference, state, arrival,
                             epoch, version
                         from unnest(:pools::uuid[], :people::uuid[], :draws::timestamptz[], :hashes,
-                            :quantities, :references::uuid[], :states, :arrivals, :epochs, :versions)
-                            as change (pool_id, person, draw_at, hash, quantity, reference, state,
+                            :items, :references::uuid[], :states, :arrivals, :epochs, :versions)
+                            as change (pool_id, person, draw_at, hash, items, reference, state,
                                 arrival, epoch, version)
                         order by pool_id, person, draw_at, version desc
                         on conflict on constraint lot_pkey do update
-                        set quantity = excluded.quantity, reference = excluded.reference,
+                        set items = excluded.items, reference = excluded.reference,
                             state = excluded.state, arrival = excluded.arrival,
                             epoch = excluded.epoch, version = excluded.version
                         where (lot.epoch, lot.version) < (excluded.epoch, excluded.version)
@@ -68,7 +69,7 @@ public class Lots {
                 .param("people", texts(changes, it -> it.lot().person()))
                 .param("draws", texts(changes, it -> it.lot().drawAt()))
                 .param("hashes", texts(changes, it -> it.lot().hash()))
-                .param("quantities", ints(changes, it -> it.lot().quantity()))
+                .param("items", texts(changes, it -> it.lot().units().keySet().stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"))))
                 .param("references", texts(changes, it -> it.lot().reference()))
                 .param("states", texts(changes, it -> it.lot().state()))
                 .param("arrivals", texts(changes, it -> it.lot().arrival()))
@@ -96,8 +97,12 @@ public class Lots {
                 poolId,
                 after,
                 """
-                case lot.state when 'UNDRAWN' then place.state is null
-                               else place.state = 'WAITING' end
+                case lot.state when 'UNDRAWN'
+                    then not exists (select from place where place.reference = lot.reference)
+                    else exists (select from place
+                                 where place.pool_id = lot.pool_id and place.person = lot.person
+                                   and place.state = 'WAITING' and arrived_at = draw_at)
+                end
                 """);
     }
 
@@ -105,7 +110,7 @@ public class Lots {
         return jdbc.sql(
                         """
                         select lot.pool_id, lot.state, arrival
-                        from lot left join place using (reference)
+                        from lot
                         where lot.pool_id = :id and (draw_at, hash) > (:drawAt, :hash) and %s
                         order by draw_at, hash limit :limit
                         """

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The admissions or the lots of a pool in order, as lines of JSON. Each line contains the SHA-256
@@ -47,9 +48,9 @@ public class AdmissionLog {
         long admitted = 0;
         var chunk = admissions.admitted(poolId, 0, CHUNK);
         while (!chunk.isEmpty()) {
-            for (var admission : chunk) {
-                previous = line(out, of(admission), previous);
-                number = Objects.requireNonNull(admission.number());
+            for (var lines : Admission.byReference(chunk)) {
+                previous = line(out, of(lines), previous);
+                number = Objects.requireNonNull(lines.getFirst().number());
                 admitted++;
             }
             chunk = admissions.admitted(poolId, number, CHUNK);
@@ -85,11 +86,12 @@ public class AdmissionLog {
         return end;
     }
 
-    private static Map<String, Object> of(Admission admission) {
+    private static Map<String, Object> of(List<Admission> lines) {
+        var admission = lines.getFirst();
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("number", admission.number());
         line.put("person", Lottery.pseudonym(admission.poolId(), admission.person()));
-        line.put("units", admission.quantity());
+        line.putAll(UnitFacts.of(lines));
         line.put("arrivedAt", admission.arrivedAt());
         line.put("admittedAt", admission.admittedAt());
         return line;
@@ -99,7 +101,7 @@ public class AdmissionLog {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("person", Lottery.pseudonym(lot.poolId(), lot.person()));
         line.put("drawAt", lot.drawAt());
-        line.put("units", lot.quantity());
+        line.putAll(UnitFacts.of(lot));
         line.put("state", lot.state());
         return line;
     }

@@ -72,19 +72,19 @@ public class AdmissionReceipts {
         return new InvalidSetting(PROPERTY, "is not a private key", ACTION);
     }
 
-    /// @param admission with a number
-    public String receipt(Admission admission) {
+    /// @param lines all that were admitted under one number
+    public String receipt(List<Admission> lines) {
+        var admission = lines.getFirst();
         var claims =
                 new JWTClaimsSet.Builder()
                         .subject(admission.person().toString())
                         .claim("pool", admission.poolId().toString())
                         .claim("number", Objects.requireNonNull(admission.number()))
-                        .claim("units", admission.quantity())
                         .claim("arrivedAt", admission.arrivedAt().toString())
                         .claim("admittedAt", Objects.toString(admission.admittedAt()))
-                        .claim("lotteryHash", lotteries.hashOf(admission.poolId()))
-                        .build();
-        return places.sign(claims);
+                        .claim("lotteryHash", lotteries.hashOf(admission.poolId()));
+        UnitFacts.of(lines).forEach(claims::claim);
+        return places.sign(claims.build());
     }
 
     /// The receipt does not reveal whether the lot is a good one.
@@ -93,11 +93,10 @@ public class AdmissionReceipts {
                 new JWTClaimsSet.Builder()
                         .subject(lot.person().toString())
                         .claim("pool", lot.poolId().toString())
-                        .claim("units", lot.quantity())
                         .claim("drawAt", lot.drawAt().toString())
-                        .claim("lotteryHash", lotteries.hashOf(lot.poolId()))
-                        .build();
-        return lots.sign(claims);
+                        .claim("lotteryHash", lotteries.hashOf(lot.poolId()));
+        UnitFacts.of(lot).forEach(claims::claim);
+        return lots.sign(claims.build());
     }
 
     /// Returns the receipt of a lot in a ballot, which is drawn without a pool.

@@ -12,7 +12,6 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.firstcome.pool.SecondCount;
 import com.winemall.firstcome.pool.UnsyncedEnd;
-import com.winemall.firstcome.pool.Wave;
 import com.winemall.redis.Redis;
 import com.winemall.starter.FreshIds;
 import java.io.IOException;
@@ -42,6 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
+import java.util.LinkedHashSet;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /// Runs the Lua scripts. Each script is one atomic decision about one pool.
@@ -87,13 +87,15 @@ public class PoolScripts {
             arguments.add(lots.apply(arrival.person()));
             arguments.add(arrival.reference());
             arguments.add(Objects.requireNonNullElse(arrival.request(), ""));
-            arguments.add(arrival.quantity());
+            arguments.add(arrival.minimum());
             arguments.add(arrival.acceptsFewer() ? 1 : 0);
             arguments.add(Objects.requireNonNullElse(arrival.ticket(), ""));
             arguments.add(newTickets.get());
             arguments.add(microsOrEmpty(arrival.at()));
             arguments.add(TimeUnit.MICROSECONDS.convert(arrival.lotteryWindow()));
-            arguments.addAll(fields(arrival.wave()));
+            var wave = arrival.lines().getFirst().wave();
+            arguments.add(wave == null ? "" : ScriptReply.micros(wave.opensAt()));
+            arguments.add(arrival.lines().stream().map(PoolScripts::json).collect(Collectors.joining(",", "[", "]")));
         }
         var reply = run(Script.ENTER, poolId, arguments.toArray());
         return new Entered(reply.entries(0), reply.replies(1));
@@ -115,24 +117,23 @@ public class PoolScripts {
         return earliest.isEmpty() ? null : ScriptReply.instant(earliest.getFirst().toString());
     }
 
-    private static List<Object> fields(@Nullable Wave wave) {
+    private static String json(Arrival.Line line) {
+        var units = "{\"item\":" + line.item() + ",\"quantity\":" + line.quantity() + ",\"size\":" + line.size();
+        var wave = line.wave();
         if (wave == null) {
-            return List.of("", "", "");
+            return units + "}";
         }
-        var kept =
-                wave.kept().stream().map(it -> ScriptReply.micros(it.until()) + ":" + it.units());
-        return List.of(
-                wave.perPerson(),
-                ScriptReply.micros(wave.opensAt()),
-                kept.collect(Collectors.joining(" ")));
+        var kept = wave.kept().stream().map(it -> ScriptReply.micros(it.until()) + ":" + it.units()).collect(Collectors.joining(" "));
+        return units + ",\"per_person\":" + wave.perPerson() + ",\"kept\":\"" + kept + "\"}";
     }
 
     public ScriptReply status(UUID poolId, UUID person, String lot) {
         return run(Script.STATUS, poolId, person, lot);
     }
 
-    public ScriptReply leave(UUID poolId, UUID person, String lot) {
-        return run(Script.LEAVE, poolId, person, writer, CHUNK, lot);
+    /// @param item null for all items, the waiting room and the lottery
+    public ScriptReply leave(UUID poolId, UUID person, String lot, @Nullable Integer item) {
+        return run(Script.LEAVE, poolId, person, writer, CHUNK, lot, Objects.toString(item, ""));
     }
 
     public void count(UUID poolId, String code) {
@@ -145,19 +146,15 @@ public class PoolScripts {
     ///   stored until it has ended there, too, so it is never confirmed to a repeated request.
     public void stored(UUID poolId, List<Entry> entries, Set<Entry> refused) {
         List<Object> arguments = new ArrayList<>();
-        for (var entry : entries) {
-            switch (entry) {
-                case Entry.Changed changed ->
-                        arguments.addAll(
-                                List.of(
-                                        changed.units() > 0 && refused.contains(changed)
-                                                ? ""
-                                                : changed.admission().person(),
-                                        changed.admission().ticket(),
-                                        changed.units(),
-                                        changed.id()));
-                case Entry.Closing _, Entry.OfLot _ ->
-                        arguments.addAll(List.of("", 0, 0, entry.id()));
+        // An entry that was taken over can be in one commit twice.
+        for (var entry : new LinkedHashSet<>(entries)) {
+            if (entry.changes().isEmpty()) {
+                arguments.addAll(List.of("", 0, 0, 0, entry.id()));
+            }
+            for (var changed : entry.changes()) {
+                var admission = changed.admission();
+                boolean isRefused = changed.units() > 0 && refused.contains(changed);
+                arguments.addAll(List.of(isRefused ? "" : admission.person(), admission.item(), admission.ticket(), changed.units(), entry.id()));
             }
         }
         run(Script.STORED, poolId, arguments.toArray());
@@ -181,17 +178,13 @@ public class PoolScripts {
                 end.state() == AdmissionState.REFUSED ? "refused" : end.code(),
                 end.epoch(),
                 writer,
-                CHUNK);
+                CHUNK,
+                end.item());
     }
 
-    /// Sets the state, the quantity and the end of the pool.
+    /// Sets the state, the end and the items of the pool.
     public ScriptReply update(PoolRow pool) {
-        return run(
-                Script.UPDATE,
-                pool.poolId(),
-                pool.epoch(),
-                pool.redisState(),
-                pool.quantity(),
+        return runWithItems(Script.UPDATE, pool, pool.epoch(), pool.redisState(),
                 microsOrEmpty(pool.closesAt()),
                 writer,
                 CHUNK);
@@ -206,12 +199,12 @@ public class PoolScripts {
     /// read them.
     public List<QueuePosition> queueHead(UUID poolId) {
         var reply = run(Script.HEAD, poolId, POSITIONS_MAX, POSITIONS_INTERVAL.toMillis());
-        List<QueuePosition> head = new ArrayList<>();
-        for (int i = 0; i < reply.items().size(); i += 2) {
-            var person = UUID.fromString(reply.text(i));
-            head.add(new QueuePosition(poolId, person, reply.number(i + 1), head.size() + 1L));
+        if (reply.isEmpty()) {
+            return List.of();
         }
-        return head;
+        return reply.replies(0).stream()
+                .map(it -> new QueuePosition(poolId, (int) it.number(1), UUID.fromString(it.text(0)), it.number(2), it.number(3)))
+                .toList();
     }
 
     /// Takes over entries that another instance has not stored in time.
@@ -282,14 +275,6 @@ public class PoolScripts {
                 pool.poolId(),
                 "epoch",
                 pool.epoch(),
-                "quantity",
-                pool.quantity(),
-                "free",
-                pool.quantity(),
-                "withdrawn",
-                0,
-                "perPerson",
-                pool.perPerson(),
                 "line",
                 pool.hasQueue() ? 1 : 0,
                 "rate",
@@ -320,7 +305,7 @@ public class PoolScripts {
     }
 
     public ScriptReply finish(PoolRow pool) {
-        return run(Script.FINISH, pool.poolId(), pool.epoch(), pool.redisState(), writer, CHUNK);
+        return runWithItems(Script.FINISH, pool, pool.epoch(), pool.redisState(), writer, CHUNK);
     }
 
     public Counts counts(UUID poolId) {
@@ -361,7 +346,16 @@ public class PoolScripts {
                 admission.reference(),
                 Objects.requireNonNullElse(admission.request(), ""),
                 admission.upTo(),
-                row.givenBack());
+                row.givenBack(),
+                admission.item());
+    }
+
+    private ScriptReply runWithItems(Script script, PoolRow pool, Object... first) {
+        List<Object> arguments = new ArrayList<>(List.of(first));
+        for (var item : pool.items()) {
+            arguments.addAll(List.of(item.position(), item.quantity(), item.perPerson(), item.isOver() ? 0 : 1));
+        }
+        return run(script, pool.poolId(), arguments.toArray());
     }
 
     private ScriptReply run(Script script, UUID poolId, Object... arguments) {

@@ -1,10 +1,13 @@
 package com.winemall.firstcome.redis;
 
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.time.Duration;
 
 /// The state of a pool in Redis at one moment, as `read.lua` returns it.
 ///
-/// @param unwritten admitted units that PostgreSQL has not stored yet
+/// @param items by their positions; empty during a rebuild
 /// @param entries of the stream that PostgreSQL has not stored yet
 /// @param sameRun whether there was no restart and no failover since the pool was built
 /// @param rebuilding how long the current rebuild has been running; zero if there is none
@@ -15,13 +18,7 @@ import java.time.Duration;
 public record RedisPool(
         String state,
         int epoch,
-        long quantity,
-        long free,
-        long held,
-        long sold,
-        long withdrawn,
-        long unwritten,
-        long waiting,
+        Map<Integer, Item> items,
         long entries,
         boolean sameRun,
         Duration rebuilding,
@@ -31,39 +28,41 @@ public record RedisPool(
         boolean isDrawDue) {
 
     private static final RedisPool ABSENT =
-            new RedisPool("", 0, 0, 0, 0, 0, 0, 0, 0, 0, false, Duration.ZERO, 0, false, "", false);
+            new RedisPool("", 0, Map.of(), 0, false, Duration.ZERO, 0, false, "", false);
 
     static RedisPool of(ScriptReply reply) {
         if (reply.isEmpty()) {
             return ABSENT;
         }
-        var state = reply.text(0);
-        var rebuilding =
-                state.equals("REBUILDING")
-                        ? Duration.between(
-                                ScriptReply.instant(reply.text(8)),
-                                ScriptReply.instant(reply.text(12)))
-                        : Duration.ZERO;
         return new RedisPool(
-                state,
+                reply.text(0),
                 (int) reply.number(1),
-                reply.number(2),
+                reply.replies(2).stream().collect(Collectors.toMap(it -> (int) it.number(0), Item::of)),
                 reply.number(3),
-                reply.number(4),
-                reply.number(5),
+                reply.number(4) == 1,
+                Duration.of(reply.number(5), ChronoUnit.MICROS),
                 reply.number(6),
-                reply.number(7),
-                reply.number(9),
-                reply.number(10),
-                reply.text(11).equals("1"),
-                rebuilding,
-                reply.number(13),
-                reply.text(14).equals("1"),
-                reply.text(15),
-                reply.text(16).equals("1"));
+                reply.number(7) == 1,
+                reply.text(8),
+                reply.number(9) == 1);
     }
 
     public boolean exists() {
         return !state.isEmpty();
+    }
+
+    /// An item that Redis does not have is closed and has no units.
+    public Item item(int position) {
+        return items.getOrDefault(position, Item.NONE);
+    }
+
+    /// @param unwritten admitted units that PostgreSQL has not stored yet
+    public record Item(boolean isOpen, long waiting, long quantity, long free, long held, long sold, long withdrawn, long unwritten) {
+
+        private static final Item NONE = new Item(false, 0, 0, 0, 0, 0, 0, 0);
+
+        private static Item of(ScriptReply reply) {
+            return new Item(reply.number(1) == 1, reply.number(2), reply.number(3), reply.number(4), reply.number(5), reply.number(6), reply.number(7), reply.number(8));
+        }
     }
 }

@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The reply of a script.
 public record ScriptReply(UUID poolId, List<?> items) {
 
-    private static final int ADMISSION_PARTS = 11;
+    private static final int ADMISSION_PARTS = 12;
+    private static final int CHANGE_PARTS = 4;
 
     boolean isEmpty() {
         return items.isEmpty();
@@ -59,16 +63,34 @@ public record ScriptReply(UUID poolId, List<?> items) {
         return entries;
     }
 
+    /// Reads what the function `positions` of `pool.lua` wrote.
+    public Map<Integer, Long> positions(int i) {
+        return Stream.of(text(i).split(" ", -1))
+                .filter(it -> !it.isEmpty())
+                .map(it -> it.split(":", 2))
+                .collect(Collectors.toMap(it -> Integer.valueOf(it[0]), it -> Long.valueOf(it[1])));
+    }
+
+    /// Reads the rest of the reply as admissions.
+    public List<Admission> admissions(int from, UUID person) {
+        return IntStream.range(from, items.size()).mapToObj(i -> admission(i, person)).toList();
+    }
+
     /// Reads what the function `pack` of `pool.lua` wrote.
     public Admission admission(int i, UUID person) {
-        var parts = text(i).split("\\|", ADMISSION_PARTS);
+        return unpack(text(i), person);
+    }
+
+    private Admission unpack(String packed, UUID person) {
+        var parts = packed.split("\\|", ADMISSION_PARTS);
         long number = Long.parseLong(parts[2]);
         return new Admission(
                 poolId,
+                Integer.parseInt(parts[10]),
                 Long.parseLong(parts[1]),
                 person,
                 UUID.fromString(parts[7]),
-                orNull(parts[10]),
+                orNull(parts[11]),
                 Integer.parseInt(parts[3]),
                 Integer.parseInt(parts[9]),
                 number == 0 ? null : number,
@@ -104,27 +126,20 @@ public record ScriptReply(UUID poolId, List<?> items) {
                             field(fields, "arrival"));
             return new Entry.OfLot(id, epoch, Long.parseLong(field(fields, "version")), lot);
         }
-        long number = Long.parseLong(field(fields, "number"));
-        var admission =
-                new Admission(
-                        poolId,
-                        Long.parseLong(field(fields, "ticket")),
-                        UUID.fromString(field(fields, "person")),
-                        UUID.fromString(field(fields, "reference")),
-                        orNull(field(fields, "request")),
-                        Integer.parseInt(field(fields, "quantity")),
-                        Integer.parseInt(field(fields, "upTo")),
-                        number == 0 ? null : number,
-                        instant(field(fields, "arrived")),
-                        number == 0 ? null : instant(field(fields, "admitted")));
-        return new Entry.Changed(
-                poolId,
-                id,
-                epoch,
-                Entry.Change.valueOf(kind),
-                admission,
-                Long.parseLong(fields.getOrDefault("position", "0")),
-                fields.getOrDefault("unserved", "0").equals("1"));
+        var person = UUID.fromString(field(fields, "person"));
+        if (!fields.containsKey("change2")) {
+            return change(id, epoch, person, field(fields, "change1"));
+        }
+        List<Entry.Changed> changes = new ArrayList<>();
+        for (int i = 1; fields.containsKey("change" + i); i++) {
+            changes.add(change(id + "/" + i, epoch, person, field(fields, "change" + i)));
+        }
+        return new Entry.Together(poolId, id, epoch, changes);
+    }
+
+    private Entry.Changed change(String id, int epoch, UUID person, String text) {
+        var parts = text.split("\\|", CHANGE_PARTS);
+        return new Entry.Changed(poolId, id, epoch, Entry.Change.valueOf(parts[0]), unpack(parts[3], person), Long.parseLong(parts[1]), parts[2].equals("1"));
     }
 
     private static String field(Map<String, String> fields, String name) {

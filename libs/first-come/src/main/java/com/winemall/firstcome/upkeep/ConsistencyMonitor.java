@@ -24,7 +24,7 @@ import org.springframework.dao.DataAccessException;
 /// of a crashed instance are taken over. If a pool differs for longer than that, it is compared
 /// once more while its row is locked, and paused if it still differs.
 ///
-/// Usually Redis is compared with the row in `pool`, which needs no query. A full audit also counts
+/// Usually Redis is compared with the rows in `pool_item`, which needs no query. A full audit also counts
 /// the rows in `place`; a coupon campaign may have a million.
 public class ConsistencyMonitor {
 
@@ -79,10 +79,10 @@ public class ConsistencyMonitor {
             var id = pool.poolId();
             var redisPool = inRedis.get(id);
             if (full || drifted.containsKey(id)) {
-                differing += check(pool, () -> audits.audit(id).map(PoolAudit::drift).orElse(0L));
+                differing += check(pool, () -> audits.drift(id));
             } else if (redisPool == null
                     || unsynced.contains(id)
-                    || PoolAudits.driftFromRow(pool, 0, redisPool) > 0) {
+                    || PoolAudits.driftFromRows(pool, redisPool) > 0) {
                 // Such a difference usually comes from changes in progress, because Redis and
                 // PostgreSQL were not read at the same time. So both are read again.
                 differing += check(pool, () -> audits.driftFromRow(id));

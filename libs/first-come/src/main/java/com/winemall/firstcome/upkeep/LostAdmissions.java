@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
+import com.winemall.firstcome.pool.PoolState;
 import org.slf4j.LoggerFactory;
 
 /// Recovers the admissions that PostgreSQL has confirmed and then lost, from their copies in Redis.
@@ -78,28 +79,21 @@ public class LostAdmissions {
     /// @return whether there were any
     boolean recover(PoolRow pool) {
         var lost = find(pool);
-        long free = pool.quantity() - pool.taken();
         List<Admission> toTell = new ArrayList<>();
-        for (var admission : lost) {
-            boolean isInAgain =
-                    admissions
-                            .ofPerson(pool.poolId(), admission.person())
-                            .filter(it ->
-                                    it.state() != AdmissionState.SOLD
-                                            && it.admission().ticket() != admission.ticket())
-                            .isPresent();
-            if (admission.number() == null) {
-                save(admission, isInAgain ? AdmissionState.LEFT : AdmissionState.WAITING);
-            } else if (owner.admitsAgainAfterLoss()
-                    && !isInAgain
-                    && admission.quantity() <= free
-                    && owner.admitted(List.of(admission)).isEmpty()) {
-                save(admission, AdmissionState.ADMITTED);
-                pools.take(pool.poolId(), admission.quantity());
-                free -= admission.quantity();
+        for (var lines : Admission.byReference(lost)) {
+            boolean isInAgain = lines.stream().anyMatch(this::isInAgain);
+            var first = lines.getFirst();
+            if (first.number() == null) {
+                boolean hasQueue = pool.item(first.item()).filter(it -> it.state() != PoolState.SETTLED).isPresent();
+                save(first, hasQueue && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
+            } else if (owner.admitsAgainAfterLoss() && !isInAgain && fit(lines) && owner.admitted(lines).isEmpty()) {
+                for (var line : lines) {
+                    save(line, AdmissionState.ADMITTED);
+                    pools.take(line.itemKey(), line.quantity());
+                }
             } else {
-                save(admission, AdmissionState.REFUSED);
-                toTell.add(admission);
+                lines.forEach(line -> save(line, AdmissionState.REFUSED));
+                toTell.addAll(lines);
             }
         }
         if (!toTell.isEmpty()) {
@@ -113,6 +107,17 @@ public class LostAdmissions {
                     .log("admissions that the database had lost recovered from Redis");
         }
         return !lost.isEmpty();
+    }
+
+    private boolean isInAgain(Admission lost) {
+        return admissions.ofPerson(lost.poolId(), lost.person(), lost.item())
+                .filter(it -> it.state() != AdmissionState.SOLD && it.admission().ticket() != lost.ticket())
+                .isPresent();
+    }
+
+    private boolean fit(List<Admission> lines) {
+        var pool = pools.find(lines.getFirst().poolId()).orElseThrow();
+        return lines.stream().allMatch(it -> it.quantity() <= pool.free(it.item()));
     }
 
     private void save(Admission admission, AdmissionState state) {

@@ -1,11 +1,11 @@
 package com.winemall.firstcome.upkeep;
 
-import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.pool.ItemRow;
 import java.util.UUID;
 
-/// The counts of a pool in Redis and in PostgreSQL.
+/// The counts of one item of a pool in Redis and in PostgreSQL.
 ///
 /// @param drift units by which the two differ, or by which the counts in Redis do not add up
 public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side database) {
@@ -20,27 +20,27 @@ public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side
             long underWay,
             int epoch) {
 
-        static Side of(RedisPool pool) {
+        static Side of(RedisPool.Item item, int epoch) {
             return new Side(
-                    pool.free(),
-                    pool.held(),
-                    pool.sold(),
-                    pool.withdrawn(),
-                    pool.waiting(),
-                    pool.unwritten(),
-                    pool.epoch());
+                    item.free(),
+                    item.held(),
+                    item.sold(),
+                    item.withdrawn(),
+                    item.waiting(),
+                    item.unwritten(),
+                    epoch);
         }
 
-        static Side of(PoolRow pool, JdbcAdmissions.Sums sums) {
-            long left = pool.quantity() - sums.held() - sums.sold();
+        static Side of(ItemRow item, int epoch, JdbcAdmissions.Sums sums) {
+            long left = item.quantity() - sums.held() - sums.sold();
             return new Side(
-                    pool.isOver() ? 0 : left,
+                    item.isOver() ? 0 : left,
                     sums.held(),
                     sums.sold(),
-                    pool.isOver() ? left : 0,
+                    item.isOver() ? left : 0,
                     sums.waiting(),
                     sums.unsynced(),
-                    pool.epoch());
+                    epoch);
         }
     }
 }

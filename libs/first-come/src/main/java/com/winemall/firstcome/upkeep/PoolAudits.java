@@ -11,6 +11,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import com.winemall.firstcome.pool.ItemRow;
+import com.winemall.firstcome.pool.ItemKey;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Compares the counts of a pool in Redis and in PostgreSQL.
@@ -37,18 +41,30 @@ public class PoolAudits {
         this.transaction = transaction;
     }
 
-    /// Counts all admissions of the pool.
+    /// Counts all admissions of an item.
     ///
-    /// @return empty if there is no such pool
+    /// @return empty if no pool has this item
     /// @throws org.springframework.dao.DataAccessException if Redis or PostgreSQL does not answer
-    public Optional<PoolAudit> audit(UUID poolId) {
-        return whileUnchanged(
-                poolId,
+    public Optional<PoolAudit> audit(UUID itemId) {
+        return pools.ofItem(itemId).flatMap(found -> whileUnchanged(
+                found.poolId(),
                 pool -> {
-                    var sums = admissions.sums(pool.poolId());
-                    return inRedis -> audit(pool, sums, inRedis);
+                    var sums = admissions.sums(List.of(pool.poolId()));
+                    return inRedis -> audit(pool, pool.item(itemId).orElseThrow(), sums, inRedis);
                 },
-                PoolAudit::drift);
+                PoolAudit::drift));
+    }
+
+    /// Counts all admissions of the pool, and adds up the drift of its items.
+    long drift(UUID poolId) {
+        return whileUnchanged(
+                        poolId,
+                        pool -> {
+                            var sums = admissions.sums(List.of(poolId));
+                            return inRedis -> sum(pool, item -> audit(pool, item, sums, inRedis).drift());
+                        },
+                        drift -> drift)
+                .orElse(0L);
     }
 
     /// Audits the pool while its row is locked. Without the lock, a large pool may change faster
@@ -56,30 +72,39 @@ public class PoolAudits {
     long driftWhileLocked(UUID poolId) {
         return transaction.execute(_ -> {
             pools.lock(List.of(poolId));
-            return audit(poolId).map(PoolAudit::drift).orElse(0L);
+            return drift(poolId);
         });
     }
 
-    /// Compares Redis only with the row in `pool`, which is fast. Does not compare the queue, or
-    /// the row with its admissions.
+    /// Compares Redis only with the rows in `pool_item`, which is fast. Does not compare the queue, or
+    /// the rows with their admissions.
     public long driftFromRow(UUID poolId) {
         return whileUnchanged(
                         poolId,
                         pool -> {
-                            long unsynced = admissions.unsyncedUnits(pool.poolId());
-                            return inRedis -> driftFromRow(pool, unsynced, inRedis);
+                            var unsynced = pool.items().stream().collect(Collectors.toMap(ItemRow::position, it -> admissions.unsyncedUnits(poolId, it.position())));
+                            return inRedis -> sum(pool, it -> driftFromRow(it, unsynced.getOrDefault(it.position(), 0L), inRedis.item(it.position())));
                         },
                         drift -> drift)
                 .orElse(0L);
     }
 
+    /// Like [#driftFromRow(UUID)], for a pool whose ended admissions are all applied in Redis.
+    static long driftFromRows(PoolRow pool, RedisPool inRedis) {
+        return sum(pool, it -> driftFromRow(it, 0, inRedis.item(it.position())));
+    }
+
+    private static long sum(PoolRow pool, ToLongFunction<ItemRow> drift) {
+        return pool.items().stream().mapToLong(drift).sum();
+    }
+
     /// @param unsynced released units that Redis still counts as held or sold
-    public static long driftFromRow(PoolRow pool, long unsynced, RedisPool inRedis) {
+    private static long driftFromRow(ItemRow item, long unsynced, RedisPool.Item inRedis) {
         long sum = inRedis.free() + inRedis.held() + inRedis.sold() + inRedis.withdrawn();
         long taken = inRedis.held() + inRedis.sold() - inRedis.unwritten();
         return Math.abs(inRedis.quantity() - sum)
-                + Math.abs(taken - pool.taken() - unsynced)
-                + Math.abs(pool.quantity() - inRedis.quantity());
+                + Math.abs(taken - item.taken() - unsynced)
+                + Math.abs(item.quantity() - inRedis.quantity());
     }
 
     /// Reads PostgreSQL between two reads of Redis, until nothing has changed in between. For a
@@ -112,25 +137,27 @@ public class PoolAudits {
         return best;
     }
 
-    private static PoolAudit audit(PoolRow pool, JdbcAdmissions.Sums sums, RedisPool inRedis) {
-        var database = PoolAudit.Side.of(pool, sums);
+    private static PoolAudit audit(PoolRow pool, ItemRow item, Map<ItemKey, JdbcAdmissions.Sums> all, RedisPool inRedis) {
+        var sums = all.getOrDefault(new ItemKey(pool.poolId(), item.position()), JdbcAdmissions.Sums.NONE);
+        var copy = inRedis.item(item.position());
+        var database = PoolAudit.Side.of(item, pool.epoch(), sums);
         // A settled pool is not rebuilt, so its copy may be missing or behind after a failover.
         if (!inRedis.sameRun() && pool.state() == PoolState.SETTLED) {
             return new PoolAudit(
-                    pool.poolId(), pool.quantity(), rowDrift(pool, sums), database, database);
+                    pool.poolId(), item.quantity(), rowDrift(item, sums), database, database);
         }
-        // When a pool closes, its queue ends in Redis first.
-        boolean isQueueUnchanged = inRedis.entries() == 0 && pool.state() != PoolState.CLOSED;
+        // When an item closes, its queue ends in Redis first.
+        boolean isQueueUnchanged = inRedis.entries() == 0 && item.state() != PoolState.CLOSED;
         long drift =
-                driftFromRow(pool, sums.unsynced(), inRedis)
-                        + rowDrift(pool, sums)
-                        + (isQueueUnchanged ? Math.abs(inRedis.waiting() - sums.waiting()) : 0);
-        var redis = PoolAudit.Side.of(inRedis);
-        return new PoolAudit(pool.poolId(), pool.quantity(), drift, redis, database);
+                driftFromRow(item, sums.unsynced(), copy)
+                        + rowDrift(item, sums)
+                        + (isQueueUnchanged ? Math.abs(copy.waiting() - sums.waiting()) : 0);
+        var redis = PoolAudit.Side.of(copy, inRedis.epoch());
+        return new PoolAudit(pool.poolId(), item.quantity(), drift, redis, database);
     }
 
-    /// The difference between the row in `pool` and its admissions.
-    private static long rowDrift(PoolRow pool, JdbcAdmissions.Sums sums) {
-        return Math.abs(pool.taken() - sums.held() - sums.sold());
+    /// The difference between the row in `pool_item` and its admissions.
+    private static long rowDrift(ItemRow item, JdbcAdmissions.Sums sums) {
+        return Math.abs(item.taken() - sums.held() - sums.sold());
     }
 }

@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import com.winemall.firstcome.pool.ItemRow;
+import java.util.function.Predicate;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Brings Redis to the state of PostgreSQL, and stores in PostgreSQL what Redis has decided.
@@ -111,7 +113,7 @@ public class PoolReconciler {
             statistics.save(pool.poolId());
         }
         switch (pool.state()) {
-            case OPEN, PAUSED -> {}
+            case OPEN, PAUSED -> settleClosedItems(pool);
             case CLOSED -> settle(pool.poolId());
             case SETTLED -> scripts.expire(pool.poolId(), RETENTION);
         }
@@ -128,14 +130,18 @@ public class PoolReconciler {
 
     /// An instance serves a long queue in several steps, and may have crashed in between.
     private static boolean isQueueUnserved(RedisPool inRedis) {
-        return inRedis.state().equals("OPEN") && inRedis.free() > 0 && inRedis.waiting() > 0;
+        return inRedis.state().equals("OPEN") && inRedis.items().values().stream().anyMatch(it -> it.free() > 0 && it.waiting() > 0);
     }
 
     private static boolean agree(RedisPool inRedis, PoolRow pool) {
         return inRedis.state().equals(pool.redisState())
-                && inRedis.quantity() == pool.quantity()
+                && pool.items().stream().allMatch(it -> agree(inRedis.item(it.position()), it))
                 && (pool.isOver()
                         || inRedis.closes().equals(PoolScripts.microsOrEmpty(pool.closesAt())));
+    }
+
+    private static boolean agree(RedisPool.Item inRedis, ItemRow item) {
+        return inRedis.quantity() == item.quantity() && inRedis.isOpen() != item.isOver();
     }
 
     private static boolean isLost(RedisPool inRedis, PoolRow pool) {
@@ -143,7 +149,8 @@ public class PoolReconciler {
         if (inRedis.state().equals("REBUILDING") && inRedis.sameRun()) {
             return inRedis.rebuilding().compareTo(REBUILD_TIMEOUT) > 0;
         }
-        return !inRedis.exists() || !inRedis.sameRun() || inRedis.epoch() != pool.epoch();
+        // Only a database that went back in time lacks an item.
+        return !inRedis.exists() || !inRedis.sameRun() || inRedis.epoch() != pool.epoch() || inRedis.items().size() > pool.items().size();
     }
 
     /// @param isForced whether to rebuild a pool that Redis has not lost, because PostgreSQL has
@@ -218,8 +225,9 @@ public class PoolReconciler {
 
     /// @return whether all were applied
     private boolean syncEnds(PoolRow pool, List<UnsyncedEnd> ends) {
-        // If the pool was cut since it was read, the units of these admissions may no longer exist.
-        if (pools.find(pool.poolId()).orElseThrow().quantity() < pool.quantity()) {
+        // If an item was cut or closed since it was read, these units must go to no other person.
+        if (pools.find(pool.poolId()).orElseThrow().items().stream().anyMatch(now ->
+                pool.item(now.position()).filter(was -> was.quantity() <= now.quantity() && was.isOver() == now.isOver()).isEmpty())) {
             update(pool.poolId());
         }
         List<UnsyncedEnd> synced = new ArrayList<>();
@@ -264,19 +272,45 @@ public class PoolReconciler {
         scripts.expire(poolId, RETENTION);
         transaction.executeWithoutResult(_ -> {
             owner.settling(poolId);
-            if (pools.changeState(poolId, List.of(PoolState.CLOSED), PoolState.SETTLED, null)) {
-                lostAdmissions.recover(pools.find(poolId).orElseThrow());
-
-                // The queue is ended only now, because until all entries were stored, one of them
-                // could still admit a waiting person.
-                var waiting = admissions.endWaiting(poolId, clock.instant());
-                if (!waiting.isEmpty()) {
-                    owner.unserved(waiting);
-                }
-                var pool = pools.find(poolId).orElseThrow();
-                owner.settled(poolId, pool.quantity() - pool.taken());
+            var pool = Objects.requireNonNull(pools.lock(List.of(poolId)).get(poolId));
+            if (pool.state() == PoolState.CLOSED) {
+                lostAdmissions.recover(pool);
+                var recovered = pools.find(poolId).orElseThrow();
+                pools.changeState(poolId, List.of(PoolState.CLOSED), PoolState.SETTLED, null);
+                settleItems(recovered, _ -> true);
             }
         });
+    }
+
+    /// Settles the items that were closed alone, once Redis has closed them too and their
+    /// admissions are stored.
+    private void settleClosedItems(PoolRow read) {
+        if (read.items().stream().noneMatch(it -> it.state() == PoolState.CLOSED)) {
+            return;
+        }
+        var poolId = read.poolId();
+        var inRedis = scripts.read(poolId);
+        transaction.executeWithoutResult(_ -> {
+            owner.settling(poolId);
+            settleItems(
+                    Objects.requireNonNull(pools.lock(List.of(poolId)).get(poolId)),
+                    item -> {
+                        var copy = inRedis.items().get(item.position());
+                        return copy != null && !copy.isOpen() && copy.unwritten() == 0;
+                    });
+        });
+    }
+
+    private void settleItems(PoolRow locked, Predicate<ItemRow> isStored) {
+        var items = locked.items().stream().filter(it -> it.state() == PoolState.CLOSED).filter(isStored).toList();
+        items.forEach(it -> pools.changeItemState(it.itemId(), PoolState.SETTLED));
+        // The queues are ended only now, because until all entries were stored, one of them could
+        // still admit a waiting person.
+        var waiting = admissions.endWaiting(locked.poolId(), clock.instant());
+        if (!waiting.isEmpty()) {
+            owner.unserved(waiting);
+        }
+        items.forEach(it -> owner.settled(it.itemId(), it.free()));
     }
 
     /// Stores entries, and goes on serving the queue if a script has stopped at its limit.

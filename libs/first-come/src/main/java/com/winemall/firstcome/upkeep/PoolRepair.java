@@ -8,6 +8,7 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.settings.Messages;
 import java.util.ArrayList;
+import com.winemall.firstcome.pool.Admission;
 import java.util.List;
 
 /// Rebuilds a pool about which Redis and PostgreSQL disagree, and opens it again if it was paused
@@ -51,7 +52,7 @@ public class PoolRepair implements Repair {
     private boolean differs(PoolRow pool) {
         return pool.state() != PoolState.SETTLED
                 && (isPausedForDrift(pool)
-                        || audits.audit(pool.poolId()).filter(it -> it.drift() != 0).isPresent());
+                        || audits.drift(pool.poolId()) != 0);
     }
 
     private static boolean isPausedForDrift(PoolRow pool) {
@@ -59,8 +60,8 @@ public class PoolRepair implements Repair {
     }
 
     private Plan plan(PoolRow pool) {
-        var lost = lostAdmissions.find(pool);
-        long admitted = lost.stream().filter(it -> it.number() != null).count();
+        var lost = Admission.byReference(lostAdmissions.find(pool));
+        long admitted = lost.stream().filter(it -> it.getFirst().number() != null).count();
         List<Step> steps = new ArrayList<>();
         if (admitted > 0) {
             steps.add(

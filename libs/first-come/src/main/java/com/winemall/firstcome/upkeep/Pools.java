@@ -23,6 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
+import com.winemall.firstcome.pool.ItemRow;
+import com.winemall.firstcome.pool.ItemKey;
+import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.Set;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Opens, changes and closes pools. Each method changes PostgreSQL, in the current transaction if
@@ -54,7 +59,7 @@ public class Pools {
         this.transaction = transaction;
     }
 
-    /// Creates and opens the pool. If it exists already, it is not changed.
+    /// Creates and opens the pool, or adds the item to it. What exists already is not changed.
     public void open(PoolTerms terms) {
         change(terms.poolId(), () -> rows.insert(terms));
     }
@@ -73,39 +78,50 @@ public class Pools {
     }
 
     /// Adds units. People in the queue get them first.
-    public void grow(UUID poolId, long units) {
-        change(poolId, () -> rows.grow(poolId, units));
+    public void grow(UUID itemId, long units) {
+        rows.ofItem(itemId).ifPresent(pool -> change(pool.poolId(), () -> {
+ lock(pool);
+ rows.resize(itemId, units);
+ }));
     }
 
     /// Takes away units that no stored admission has. Call it in a transaction. If Redis has just
     /// admitted a person to these units, that admission is refused before it is confirmed.
     ///
-    /// @return false if the pool is closed or has too few free units; nothing has changed then
-    public boolean shrink(UUID poolId, long units) {
-        AfterCommit.run(() -> dirtyPools.add(poolId));
-        return rows.shrink(poolId, units);
+    /// @return false if the item is closed or has too few free units; nothing has changed then
+    public boolean shrink(UUID itemId, long units) {
+        return takeAway(itemId, units, item -> !item.isOver() && item.free() >= units);
     }
 
     /// Takes away units that no longer exist, even if admissions have them. The owner ends such
     /// admissions, and their units then go to no other person. Call it in a transaction.
     ///
-    /// @return false if the pool is closed; nothing has changed then
-    public boolean cut(UUID poolId, long units) {
-        AfterCommit.run(() -> dirtyPools.add(poolId));
-        return rows.cut(poolId, units);
+    /// @return false if the item is closed; nothing has changed then
+    public boolean cut(UUID itemId, long units) {
+        return takeAway(itemId, units, item -> !item.isOver());
+    }
+
+    private boolean takeAway(UUID itemId, long units, Predicate<ItemRow> isAllowed) {
+        var pool = rows.ofItem(itemId).map(this::lock).filter(it -> isAllowed.test(it.item(itemId).orElseThrow()));
+        pool.ifPresent(it -> change(it.poolId(), () -> rows.resize(itemId, -units)));
+        return pool.isPresent();
+    }
+
+    private PoolRow lock(PoolRow pool) {
+        return Objects.requireNonNull(rows.lock(List.of(pool.poolId())).get(pool.poolId()));
     }
 
     /// Returns the units of the stored admissions that are held or sold.
-    public long taken(UUID poolId) {
-        return rows.find(poolId).map(PoolRow::taken).orElse(0L);
+    public long taken(UUID itemId) {
+        return rows.ofItem(itemId).flatMap(pool -> pool.item(itemId)).map(ItemRow::taken).orElse(0L);
     }
 
-    /// Changes when the pool closes by itself. Call it in a transaction.
+    /// Changes when the pool of this item closes by itself. Call it in a transaction.
     ///
     /// @return false if the pool is closed already
-    public boolean closeAt(UUID poolId, Instant closesAt) {
-        AfterCommit.run(() -> dirtyPools.add(poolId));
-        return rows.closeAt(poolId, closesAt);
+    public boolean closeAt(UUID itemId, Instant closesAt) {
+        rows.ofItem(itemId).ifPresent(pool -> AfterCommit.run(() -> dirtyPools.add(pool.poolId())));
+        return rows.closeAt(itemId, closesAt);
     }
 
     /// Closes the pool if its time is over.
@@ -113,28 +129,30 @@ public class Pools {
         change(poolId, () -> rows.closeIfOver(poolId, now));
     }
 
-    /// Stops new admissions for good. `PoolOwner.settled` is called when the earlier ones are
-    /// stored.
-    public void close(UUID poolId) {
-        change(
-                poolId,
-                () ->
-                        rows.changeState(
-                                poolId,
-                                List.of(PoolState.OPEN, PoolState.PAUSED),
-                                PoolState.CLOSED,
-                                null));
+    /// Stops new admissions to an item for good, and closes the pool with its last open item.
+    /// `PoolOwner.settled` is called when the item's earlier admissions are stored.
+    public void close(UUID itemId) {
+        rows.ofItem(itemId).ifPresent(pool -> change(pool.poolId(), () -> close(lock(pool), itemId)));
     }
 
-    /// Returns the pool's counts from Redis, or from PostgreSQL if Redis does not answer or has no
+    private void close(PoolRow locked, UUID itemId) {
+        var open = locked.items().stream().filter(it -> !it.isOver()).map(ItemRow::itemId).toList();
+        if (open.equals(List.of(itemId))) {
+            rows.changeState(locked.poolId(), List.of(locked.state()), PoolState.CLOSED, null);
+        } else if (open.contains(itemId)) {
+            rows.changeItemState(itemId, PoolState.CLOSED);
+        }
+    }
+
+    /// Returns an item's counts from Redis, or from PostgreSQL if Redis does not answer or has no
     /// current copy of the pool.
-    public Optional<PoolView> find(UUID poolId) {
-        return Optional.ofNullable(findAll(List.of(poolId)).get(poolId));
+    public Optional<PoolView> find(UUID itemId) {
+        return Optional.ofNullable(findAll(List.of(itemId)).get(itemId));
     }
 
-    /// Like [#find], for many pools at once.
-    public Map<UUID, PoolView> findAll(Collection<UUID> poolIds) {
-        var found = rows.findAll(poolIds);
+    /// Like [#find], for many items at once.
+    public Map<UUID, PoolView> findAll(Collection<UUID> itemIds) {
+        var found = rows.ofItems(itemIds);
         var inRedis =
                 scripts.readAll(
                         found.stream()
@@ -145,26 +163,31 @@ public class Pools {
         List<PoolRow> others = new ArrayList<>();
         for (var pool : found) {
             var redisPool = inRedis.get(pool.poolId());
-            if (redisPool != null && redisPool.epoch() == pool.epoch() && redisPool.sameRun()) {
-                views.put(pool.poolId(), view(pool, Side.of(redisPool)));
+            if (redisPool != null && redisPool.epoch() == pool.epoch() && redisPool.sameRun() && redisPool.items().size() == pool.items().size()) {
+                for (var item : pool.items()) {
+                    views.put(item.itemId(), view(pool, item, Side.of(redisPool.item(item.position()), pool.epoch())));
+                }
             } else {
                 others.add(pool);
             }
         }
         if (!others.isEmpty()) {
             var sums = admissions.sums(others.stream().map(PoolRow::poolId).toList());
-            others.forEach(pool -> {
-                var side = Side.of(pool, sums.getOrDefault(pool.poolId(), Sums.NONE));
-                views.put(pool.poolId(), view(pool, side));
-            });
+            for (var pool : others) {
+                for (var item : pool.items()) {
+                    var ofItem = sums.getOrDefault(new ItemKey(pool.poolId(), item.position()), Sums.NONE);
+                    views.put(item.itemId(), view(pool, item, Side.of(item, pool.epoch(), ofItem)));
+                }
+            }
         }
+        views.keySet().retainAll(Set.copyOf(itemIds));
         return views;
     }
 
-    private static PoolView view(PoolRow pool, Side side) {
+    private static PoolView view(PoolRow pool, ItemRow item, Side side) {
         return new PoolView(
                 pool.poolId(),
-                pool.state(),
+                item.state(),
                 pool.pauseReason(),
                 Math.max(0, side.free()),
                 side.held(),

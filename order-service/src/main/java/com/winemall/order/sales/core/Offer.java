@@ -53,6 +53,10 @@ public record Offer(List<Sale> items) {
         return items.stream().filter(it -> it.plan().productId().equals(wine)).findAny();
     }
 
+    public Sale itemAt(int position) {
+        return items.stream().filter(it -> it.item().position() == position).findAny().orElseThrow();
+    }
+
     public Sale item(SaleId id) {
         return items.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
     }

@@ -16,7 +16,9 @@ final class PoolRules implements AdmissionRules {
 
     @Override
     public void planned() {
-        pools().prepare(sale.id);
+        if (sale.id.equals(sale.current().item().offerId())) {
+            pools().prepare(sale.id);
+        }
     }
 
     /// The pool has to be ready some seconds before its lottery takes entries.

@@ -17,6 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import com.winemall.order.orders.PackSizes;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.firstcome.pool.Admission;
 import org.springframework.stereotype.Component;
 
 /// Admits customers to releases. Eligibility is checked first, and Redis decides the rest. A
@@ -28,6 +31,7 @@ public class EnterReleaseHandler {
     private static final String INELIGIBLE = "ineligible";
 
     private final Buyers buyers;
+    private final PackSizes packSizes;
     private final AdmissionService admissions;
     private final EntryResults results;
 
@@ -36,11 +40,13 @@ public class EnterReleaseHandler {
 
     EnterReleaseHandler(
             Buyers buyers,
+            PackSizes packSizes,
             AdmissionService admissions,
             EntryResults results,
             FreshIds ids,
             Clock clock) {
         this.buyers = buyers;
+        this.packSizes = packSizes;
         this.admissions = admissions;
         this.results = results;
 
@@ -67,9 +73,21 @@ public class EnterReleaseHandler {
     private Predicate<EnterSale> forPool(List<EnterSale> entries) {
         var earlier = earlierBuyers(entries);
         return entry ->
-                entry.sale().status() == SaleStatus.OPEN
+                isOpen(entry) && overUnknownLimit(entry).isEmpty()
                         && isEligible(entry)
                         && (isAccountAdmitted(entry) || earlier.contains(entry.customerId()));
+    }
+
+    private static boolean isOpen(EnterSale entry) {
+        return entry.offer().items().stream().anyMatch(it -> it.status() == SaleStatus.OPEN);
+    }
+
+    /// The pool does not know the limit of a wine that has not joined it.
+    private static Optional<AdmissionResult> overUnknownLimit(EnterSale entry) {
+        return entry.offer().items().stream()
+                .filter(it -> it.status() != SaleStatus.OPEN && entry.quantityOf(it) > it.waves().perCustomer(entry.standing()))
+                .findFirst()
+                .map(it -> new AdmissionResult.TooMany(it.waves().perCustomer(entry.standing())));
     }
 
     private static boolean isAccountAdmitted(EnterSale entry) {
@@ -93,8 +111,11 @@ public class EnterReleaseHandler {
 
     /// Returns empty if the release is open, and the customer is not eligible.
     private Optional<AdmissionResult> refuse(EnterSale entry) {
-        var status = entry.sale().status();
-        if (status == SaleStatus.OPEN) {
+        if (isOpen(entry)) {
+            var tooMany = overUnknownLimit(entry);
+            if (tooMany.isPresent()) {
+                return tooMany;
+            }
             admissions.count(entry.sale().id().value(), INELIGIBLE);
             results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
             return Optional.empty();
@@ -102,7 +123,7 @@ public class EnterReleaseHandler {
         return Optional.of(
                 told(
                         entry,
-                        status.isOver()
+                        entry.offer().items().stream().allMatch(it -> it.status().isOver())
                                 ? new AdmissionResult.Closed()
                                 : new AdmissionResult.NotOpen()));
     }
@@ -120,16 +141,21 @@ public class EnterReleaseHandler {
     }
 
     private Arrival arrival(EnterSale entry) {
+        int minimum = entry.sale().plan().minimumBottles();
         return new Arrival(
                 entry.customerId().value(),
                 ids.next(),
                 entry.key(),
-                entry.quantity(),
+                entry.offer().items().stream().filter(it -> minimum > 0 || entry.quantityOf(it) > 0).map(it -> line(entry, it)).toList(),
+                minimum,
                 entry.acceptsFewer(),
                 entry.ticket(),
-                entry.sale().waves().of(entry.standing()),
                 entry.arrivedAt(),
                 entry.sale().plan().safeguards().lottery());
+    }
+
+    private Arrival.Line line(EnterSale entry, Sale item) {
+        return new Arrival.Line(item.item().position(), entry.quantityOf(item), packSizes.of(item.plan().productId()), item.waves().of(entry.standing()));
     }
 
     /// Returns the answer for the customer, and publishes it for the history of entries.
@@ -150,20 +176,25 @@ public class EnterReleaseHandler {
             return new AdmissionResult.Closed();
         }
         return switch (admissions.status(entry.sale().id().value(), entry.customerId().value())) {
-            case AdmissionResult.Admitted(var admission, var again)
-                    when entry.key().equals(admission.request()) ->
-                    admission.answers(entry.quantity(), entry.acceptsFewer())
-                            ? new AdmissionResult.Admitted(admission, again)
+            case AdmissionResult.Admitted admitted
+                    when entry.key().equals(admitted.admission().request()) ->
+                    asksFor(entry, admitted.lines())
+                            ? admitted
                             : new AdmissionResult.KeyReused();
             case AdmissionResult.NotReady notReady -> notReady;
             default -> new AdmissionResult.Closed();
         };
     }
 
+    private static boolean asksFor(EnterSale entry, List<Admission> lines) {
+        return (entry.acceptsFewer() || lines.size() == entry.quantities().size())
+                && lines.stream().allMatch(it -> it.answers(entry.quantityOf(entry.offer().itemAt(it.item())), entry.acceptsFewer()));
+    }
+
     private EntryDecided result(
             EnterSale entry, EntryOutcome outcome, @Nullable AdmissionResult answer) {
         var admission =
-                answer instanceof AdmissionResult.Admitted(var admitted, _) ? admitted : null;
+                answer instanceof AdmissionResult.Admitted admitted ? admitted.admission() : null;
         return new EntryDecided(
                 entry.sale().id(),
                 entry.customerId(),
@@ -176,7 +207,7 @@ public class EnterReleaseHandler {
     /// The result to publish; null if the request changed nothing.
     private static @Nullable EntryOutcome outcome(AdmissionResult answer) {
         return switch (answer) {
-            case AdmissionResult.Admitted(_, var again) -> again ? null : EntryOutcome.ADMITTED;
+            case AdmissionResult.Admitted(_, _, var again) -> again ? null : EntryOutcome.ADMITTED;
             case AdmissionResult.Waiting(_, var again) -> again ? null : EntryOutcome.WAITING;
             case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;
             case AdmissionResult.SoldOut _ -> EntryOutcome.SOLD_OUT;
@@ -185,6 +216,7 @@ public class EnterReleaseHandler {
             case AdmissionResult.InWaitingRoom _,
                     AdmissionResult.InLottery _,
                     AdmissionResult.TooMany _,
+                    AdmissionResult.BelowMinimum _,
                     AdmissionResult.KeyReused _,
                     AdmissionResult.UnknownTicket _,
                     AdmissionResult.NotReady _,

@@ -100,7 +100,7 @@ public class EntryHistory implements KeepsRows {
                 .single();
     }
 
-    /// Customers whose bottles are set aside and not paid for, in the order of their numbers.
+    /// Customers whose bottles of one item are set aside and not paid for, in the order of their numbers.
     ///
     /// @param paging its `after` is the id of a holder's order
     public List<Holder> holders(SaleId event, Paging paging) {
@@ -111,11 +111,12 @@ public class EntryHistory implements KeepsRows {
                                sale_order.status as order_status,
                                place.admitted_at as since, sale_order.payment_due_at
                         from place
-                        join sale_order on sale_order.id = place.reference
-                        where place.pool_id = :event
+                        join pool_item using (pool_id, item)
+                        join sale_order on sale_order.id = place.reference and sale_id = :event
+                        where item_id = :event
                           and place.state = 'ADMITTED'
                           and (:after::uuid is null
-                               or place.number > (select number
+                               or place.number > (select min(number)
                                                   from place
                                                   where reference = :after::uuid))
                         order by place.number
@@ -133,7 +134,8 @@ public class EntryHistory implements KeepsRows {
     public long countHolders(SaleId event) {
         return jdbc.sql(
                         """
-                        select count(*) from place where pool_id = :event and state = 'ADMITTED'
+                        select count(*) from place join pool_item using (pool_id, item)
+                        where item_id = :event and place.state = 'ADMITTED'
                         """)
                 .param("event", event.value())
                 .query(Long.class)

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /// Updates the admission or the wish behind an order when the order is paid, reduced or undone. An
@@ -50,15 +51,21 @@ class OrderEntries implements OrderBatchListener {
     }
 
     private void reduce(Collection<Order> orders) {
-        Map<UUID, Integer> kept = new HashMap<>();
+        Map<UUID, Map<UUID, Integer>> kept = new HashMap<>();
         for (var order : orders) {
             if (order.saleId() != null) {
-                kept.put(order.id().value(), Objects.requireNonNull(order.unitsKept()).getFirst());
+                kept.put(order.id().value(), unitsKept(order));
             }
         }
         if (!kept.isEmpty()) {
             admissions.reduce(kept);
         }
+    }
+
+    private static Map<UUID, Integer> unitsKept(Order order) {
+        return order.lines().stream().collect(Collectors.toMap(
+                line -> Objects.requireNonNull(order.itemOf(line)).value(),
+                line -> Objects.requireNonNull(order.unitsKept(line))));
     }
 
     /// An order that has written off units keeps its admission, which is reduced to these units.

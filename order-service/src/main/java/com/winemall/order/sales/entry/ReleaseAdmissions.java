@@ -17,7 +17,6 @@ import com.winemall.order.live.LiveBroadcast;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.LostOrders;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderTimes;
@@ -40,6 +39,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import com.winemall.firstcome.pool.ItemKey;
+import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.function.BinaryOperator;
 import org.springframework.stereotype.Component;
 
 /// Places an order for each admission to a release, in the transaction that stores the admission.
@@ -104,7 +107,7 @@ class ReleaseAdmissions implements PoolOwner {
                         .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
         var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
         var now = clock.instant();
-        orders.place(admissions.stream().map(admission -> order(admission, now)).toList());
+        orders.place(Admission.byReference(admissions).stream().map(lines -> order(lines, now)).toList());
         // Only customers from the queue are notified. The others were admitted at once, and got the
         // result in the HTTP response.
         var served = admissions.stream().filter(Admission::fromQueue).toList();
@@ -114,8 +117,9 @@ class ReleaseAdmissions implements PoolOwner {
         return refused;
     }
 
-    private Order order(Admission admission, Instant now) {
-        var release = releaseOf(admission.poolId());
+    private Order order(List<Admission> lines, Instant now) {
+        var admission = lines.getFirst();
+        var release = releaseOf(admission.itemKey());
         var terms =
                 admission.fromQueue()
                         ? release.terms(OrderOrigin.QUEUE, WhenOutOfStock.RESERVE)
@@ -123,7 +127,7 @@ class ReleaseAdmissions implements PoolOwner {
         return Order.ofSale(
                 new OrderId(admission.reference()),
                 new CustomerId(admission.person()),
-                List.of(LineItem.ordered(release.plan().productId(), admission.quantity(), null)),
+                lines.stream().map(it -> releaseOf(it.itemKey()).line(it.quantity())).toList(),
                 terms,
                 times,
                 now);
@@ -143,34 +147,35 @@ class ReleaseAdmissions implements PoolOwner {
     /// comparison with the provider's ledger finds the money.
     @Override
     public void lost(List<Admission> admissions) {
-        for (var admission : admissions) {
-            var line =
-                    new OrderLine(
-                            releaseOf(admission.poolId()).plan().productId(), admission.quantity());
+        for (var lines : Admission.byReference(admissions)) {
+            var admission = lines.getFirst();
             lostOrders.cancel(
                     new OrderId(admission.reference()),
                     new CustomerId(admission.person()),
-                    List.of(line),
+                    lines.stream().map(it -> new OrderLine(releaseOf(it.itemKey()).plan().productId(), it.quantity())).toList(),
                     null,
                     TEXTS.forUnknownReader(shop.get(), "release.placeLost"));
         }
     }
 
+    /// A customer who joins several queues at once gets one mail, about the best position.
     @Override
     public void joined(List<QueuePosition> people) {
         var now = clock.instant();
+        var best = people.stream().collect(Collectors.toMap(it -> List.of(it.poolId(), it.person()), it -> it,
+                BinaryOperator.minBy(Comparator.comparingLong(QueuePosition::position)), LinkedHashMap::new));
         outbox.addAfterRush(
-                people.stream()
+                best.values().stream()
                         .map(it ->
                                 SaleChanges.outgoing(
                                         new QueueJoined(
                                                 new SaleId(it.poolId()),
                                                 new CustomerId(it.person()),
                                                 it.ticket(),
-                                                releaseOf(it.poolId()).plan().name(),
+                                                releaseOf(it.itemKey()).plan().name(),
                                                 it.position(),
                                                 now,
-                                                releaseOf(it.poolId()).wine())))
+                                                releaseOf(it.itemKey()).wine())))
                         .toList());
     }
 
@@ -182,42 +187,46 @@ class ReleaseAdmissions implements PoolOwner {
         // yet.
         var cancelled =
                 admissions.stream()
-                        .map(Admission::poolId)
+                        .map(Admission::itemKey)
                         .distinct()
-                        .filter(it ->
-                                sales.find(new SaleId(it)).orElseThrow().cancellation() != null)
+                        .filter(it -> sales.findOffer(new SaleId(it.poolId())).orElseThrow().itemAt(it.item()).cancellation() != null)
                         .collect(Collectors.toSet());
-        outbox.add(
-                admissions.stream()
-                        .filter(it -> !cancelled.contains(it.poolId()))
-                        .map(it ->
-                                SaleChanges.outgoing(
-                                        new QueueClosed(
-                                                new SaleId(it.poolId()),
-                                                new CustomerId(it.person()),
-                                                it.ticket(),
-                                                releaseOf(it.poolId()).plan().name(),
-                                                now,
-                                                releaseOf(it.poolId()).wine())))
-                        .toList());
+        var byCustomer = admissions.stream()
+                .filter(it -> !cancelled.contains(it.itemKey()))
+                .collect(Collectors.groupingBy(it -> List.of(it.poolId(), it.person()), LinkedHashMap::new, Collectors.toList()));
+        outbox.add(byCustomer.values().stream().map(places -> SaleChanges.outgoing(closed(places, now))).toList());
         left(admissions);
     }
 
-    private Sale releaseOf(UUID poolId) {
-        return cache.find(new SaleId(poolId)).orElseThrow();
+    /// One mail covers all queues that end together, and then names no wine.
+    private QueueClosed closed(List<Admission> places, Instant now) {
+        var first = places.getFirst();
+        var release = releaseOf(first.itemKey());
+        return new QueueClosed(new SaleId(first.poolId()), new CustomerId(first.person()), first.ticket(),
+                release.plan().name(), now, places.size() == 1 ? release.wine() : null);
+    }
+
+    private Sale releaseOf(ItemKey item) {
+        return cache.findOffer(new SaleId(item.poolId())).orElseThrow().itemAt(item.item());
     }
 
     @Override
     public void left(List<Admission> admissions) {
-        tell(admissions, "LEFT", clock.instant());
+        tell(admissions.stream().filter(it -> hasOneWine(it.poolId())).toList(), "LEFT", clock.instant());
     }
 
     @Override
     public void moved(List<QueuePosition> head, Instant at) {
         broadcast.announce(
                 head.stream()
+                        .filter(it -> hasOneWine(it.poolId()))
                         .map(it -> update(it.poolId(), it.person(), "WAITING", it.position(), at))
                         .toList());
+    }
+
+    /// A frame names no wine, so the page of several wines asks for its positions instead.
+    private boolean hasOneWine(UUID poolId) {
+        return cache.findOffer(new SaleId(poolId)).filter(it -> it.items().size() == 1).isPresent();
     }
 
     private void tell(List<Admission> admissions, String status, Instant now) {
@@ -241,8 +250,8 @@ class ReleaseAdmissions implements PoolOwner {
     }
 
     @Override
-    public void settled(UUID poolId, long withdrawn) {
-        var id = new SaleId(poolId);
+    public void settled(UUID itemId, long withdrawn) {
+        var id = new SaleId(itemId);
         changes.getObject().admissionsStored(id);
         log.atInfo()
                 .addKeyValue("saleId", id)

@@ -42,8 +42,9 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
     public boolean hasCustomers() {
         return isTrue(
                 """
-                select exists (select from place where pool_id = :id)
-                    or exists (select from lot where pool_id = :id and state <> 'LEFT')
+                select exists (select from place join pool_item using (pool_id, item) where item_id = :id)
+                    or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
+                               where id = :id and lot.state <> 'LEFT')
                     or exists (select from sale_order where sale_id = :id)
                     or exists (select from ballot_entry where offer_id = :id and not withdrawn)
                 """);
@@ -53,10 +54,11 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
     public List<CustomerId> participants(@Nullable UUID after, int max) {
         return sql("""
         select customer_id
-        from (select person as customer_id from place
-              where pool_id = :id and state <> 'REFUSED'
+        from (select person as customer_id from place join pool_item using (pool_id, item)
+              where item_id = :id and place.state <> 'REFUSED'
               union
-              select person from lot where pool_id = :id and state = 'UNDRAWN'
+              select person from lot join sale on offer_id = pool_id and item_position = any(items)
+              where id = :id and lot.state = 'UNDRAWN'
               union
               select customer_id from allocation_share
               join sale on sale.id = allocation_id
@@ -146,7 +148,7 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
                exists (select from sale_order
                        where sale_id = :id
                          and (is_unpaid or is_ended and has_units)) as may_grow
-        from pool where pool_id = :id
+        from pool_item where item_id = :id
         """)
                 .query(UnitsLeft.class)
                 .single();

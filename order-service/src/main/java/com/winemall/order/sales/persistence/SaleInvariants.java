@@ -16,13 +16,14 @@ class SaleInvariants {
                 AuditRule.ADMISSIONS_ARE_COUNTED,
                 """
                 select pool.pool_id,
-                       pool.pool_id || ' has ' || pool.quantity || ', counts ' || pool.taken
+                       pool.item_id || ' has ' || pool.quantity || ', counts ' || pool.taken
                        || ', its admissions have ' || coalesce(sum(place.quantity - given_back), 0)
-                from pool
+                from pool_item pool
                 left join place
-                    on place.pool_id = pool.pool_id and place.state in ('ADMITTED', 'SOLD')
-                where (:all or pool.pool_id = any(:ids::uuid[]))
-                group by pool.pool_id
+                    on place.pool_id = pool.pool_id and place.item = pool.item
+                       and place.state in ('ADMITTED', 'SOLD')
+                where (:all or pool.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
+                group by pool.item_id
                 having coalesce(sum(place.quantity - given_back), 0) > pool.quantity + pool.overdrawn
                     or coalesce(sum(place.quantity - given_back), 0) <> pool.taken
                 """);
@@ -35,7 +36,7 @@ class SaleInvariants {
                 """
                 select id, id || ' has ' || sale.quantity || ', its pool ' || pool.quantity
                 from sale
-                join pool on pool.pool_id = sale.id
+                join pool_item pool on pool.item_id = sale.id
                 where pool.quantity <> sale.quantity
                 """);
     }
@@ -81,10 +82,10 @@ class SaleInvariants {
                        place.pool_id || ': ' || place.person || ' has ' || count(*) || ' entries, '
                        || sum(place.quantity) || ' units'
                 from place
-                join pool on pool.pool_id = place.pool_id
+                join pool_item pool using (pool_id, item)
                 where place.state in ('WAITING', 'ADMITTED', 'SOLD')
-                  and (:all or place.pool_id = any(:ids::uuid[]))
-                group by place.pool_id, place.person, pool.per_person
+                  and (:all or place.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
+                group by place.pool_id, place.item, place.person, pool.per_person
                 having count(*) filter (where place.state <> 'SOLD') > 1
                     or sum(place.quantity) > pool.per_person
                 """);
@@ -99,17 +100,17 @@ class SaleInvariants {
                        coalesce(place.reference, ordered.id) || ' is '
                        || coalesce(ordered.status, 'no order') || ', its admission '
                        || coalesce(place.state, 'missing')
-                from (select reference, state from place
-                      where number is not null and state <> 'REFUSED'
+                from (select reference, item_id, place.state
+                      from place join pool_item using (pool_id, item)
+                      where number is not null and place.state <> 'REFUSED'
                         and (:all or pool_id = any(:ids::uuid[])
                                   or reference = any(:ids::uuid[]))) as place
-                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units,
-                                  written_off
+                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units, sale_id
                            from sale_order
                            where sale_id in (select id from sale where kind = 'RELEASE')
-                             and (:all or sale_id = any(:ids::uuid[])
+                             and (:all or sale_id = any(array(select id from sale where offer_id = any(:ids::uuid[])))
                                        or id = any(:ids::uuid[]))) as ordered
-                    on ordered.id = place.reference
+                    on ordered.id = place.reference and ordered.sale_id = place.item_id
                 where not coalesce(
                           case coalesce(place.state, 'NONE')
                               -- It grants a wish, or was refused when it should.
@@ -117,7 +118,10 @@ class SaleInvariants {
                                   or exists (select from wish where order_id = ordered.id)
                               when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'
                           or is_ended and has_units
-                              when 'SOLD' then not is_unpaid and not is_ended or is_cancelled and (has_units or written_off > 0)
+                              when 'SOLD' then not is_unpaid and not is_ended
+                                  or is_cancelled and (has_units or exists (
+                                      select from sale_order line
+                                      where line.id = ordered.id and line.written_off > 0))
                               when 'RELEASED' then is_ended
                           end, false)
                 """);

@@ -103,6 +103,11 @@ class AllocationRequests implements CustomerRequests {
     }
 
     @Override
+    public void leaveItem(Sale item, Caller caller) {
+        decide(item, caller, share -> share.declineItem(item.id()));
+    }
+
+    @Override
     public OwnWish wishOf(Sale allocation, Caller caller) {
         var own = holdings(allocation, caller.id());
         var share = own.shareOf(caller.id());

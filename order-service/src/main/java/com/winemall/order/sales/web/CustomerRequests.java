@@ -3,6 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /// What a customer can ask of one sale. A release answers through its pool, and an allocation
@@ -12,6 +13,11 @@ interface CustomerRequests {
     EntryView entryOf(Sale sale, Caller caller);
 
     void leave(Sale sale, Caller caller);
+
+    /// Gives up one wine of an offer, and keeps the others.
+    default void leaveItem(Sale item, Caller caller) {
+        throw ProblemException.invalid("productId", "must be absent for this kind of event");
+    }
 
     OwnWish wishOf(Sale sale, Caller caller);
 

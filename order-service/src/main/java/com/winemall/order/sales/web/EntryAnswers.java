@@ -5,7 +5,6 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.proof.AdmissionReceipts;
-import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Standing;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -14,6 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.web.EntryView.EntryItem;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// What customers are told about their entries.
@@ -27,13 +32,14 @@ class EntryAnswers {
     }
 
     /// @throws ProblemException if the entry was refused
-    ResponseEntity<EntryView> of(Sale release, AdmissionResult answer, Standing standing) {
+    ResponseEntity<EntryView> of(Offer offer, AdmissionResult answer, Standing standing) {
+        var release = offer.first();
         return switch (answer) {
-            case AdmissionResult.Admitted(var admission, _) ->
-                    ResponseEntity.created(URI.create("/api/orders/" + admission.reference()))
-                            .body(admitted(admission));
-            case AdmissionResult.Waiting(var position, _) ->
-                    ResponseEntity.accepted().body(EntryView.waiting(position));
+            case AdmissionResult.Admitted it ->
+                    ResponseEntity.created(URI.create("/api/orders/" + it.admission().reference()))
+                            .body(admitted(offer, it));
+            case AdmissionResult.Waiting it ->
+                    ResponseEntity.accepted().body(waiting(offer, it));
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) -> {
                 var view = EntryView.queued(position, ticket, wait);
                 yield ResponseEntity.accepted()
@@ -41,12 +47,12 @@ class EntryAnswers {
                         .body(view);
             }
             case AdmissionResult.InLottery(var lot) ->
-                    ResponseEntity.accepted().body(inLottery(lot));
+                    ResponseEntity.accepted().body(inLottery(offer, lot));
             case AdmissionResult.AlreadyIn(var admission) ->
                     throw new ProblemException(
                             SaleProblem.ALREADY_ENTERED,
                             "The limit is %d per customer"
-                                    .formatted(release.waves().perCustomer(standing)),
+                                    .formatted(offer.itemAt(admission.item()).waves().perCustomer(standing)),
                             Map.of("orderId", admission.reference()));
             case AdmissionResult.SoldOut _ ->
                     throw new ProblemException(
@@ -68,6 +74,7 @@ class EntryAnswers {
                             "The event ended at " + release.plan().endsAt());
             case AdmissionResult.TooMany(var perPerson) ->
                     throw ProblemException.invalid("quantity", "must be at most " + perPerson);
+            case AdmissionResult.BelowMinimum(var bottles) -> throw SaleProblem.belowMinimum(bottles);
             case AdmissionResult.KeyReused _ ->
                     throw new ProblemException(
                             CommonProblem.IDEMPOTENCY_KEY_REUSED,
@@ -80,15 +87,31 @@ class EntryAnswers {
         };
     }
 
-    EntryView admitted(Admission admission) {
-        return EntryView.admitted(
-                new OrderId(admission.reference()),
-                Objects.requireNonNull(admission.number()),
-                receipts.receipt(admission));
+    EntryView admitted(Offer offer, AdmissionResult.Admitted admitted) {
+        var order = new OrderId(admitted.admission().reference());
+        var units = admitted.lines().stream().collect(Collectors.toMap(Admission::item, Admission::quantity));
+        return EntryView.admitted(order, Objects.requireNonNull(admitted.admission().number()), receipts.receipt(admitted.lines()))
+                .with(items(offer, units, admitted.positions(), order), null);
     }
 
-    EntryView inLottery(Lot lot) {
-        return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot));
+    EntryView waiting(Offer offer, AdmissionResult.Waiting waiting) {
+        return EntryView.waiting(waiting.position()).with(items(offer, Map.of(), waiting.positions(), null), null);
+    }
+
+    EntryView inLottery(Offer offer, Lot lot) {
+        return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot)).with(items(offer, lot.units(), Map.of(), null), lot.acceptsFewer());
+    }
+
+    private static List<EntryItem> items(Offer offer, Map<Integer, Integer> units, Map<Integer, Long> positions, @Nullable OrderId order) {
+        List<EntryItem> items = new ArrayList<>();
+        for (var sale : offer.items()) {
+            int quantity = units.getOrDefault(sale.item().position(), 0);
+            var position = positions.get(sale.item().position());
+            if (quantity > 0 || position != null) {
+                items.add(new EntryItem(sale.plan().productId(), quantity, position, null, null, quantity > 0 ? order : null));
+            }
+        }
+        return items;
     }
 
     static ProblemException notReady() {

@@ -24,6 +24,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import com.winemall.contracts.ProductId;
 import java.util.List;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// A customer's entry to a sale. The gateway sends all new entries in batches to
@@ -74,9 +75,13 @@ class EntryController {
     @Operation(summary = "Leave the queue, the waiting room or the lottery of a sale event")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void leave(Caller caller, @PathVariable UUID id) {
-        var sale = known.get(id);
-        requests.of(sale).leave(sale, caller);
+    void leave(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+        var sale = KnownSales.itemOf(known.offer(id), productId);
+        if (productId == null) {
+            requests.of(sale).leave(sale, caller);
+        } else {
+            requests.of(sale).leaveItem(sale, caller);
+        }
     }
 
     @Operation(summary = "Get the customer's entry in a sale event")

@@ -36,7 +36,7 @@ record EntryView(
 
     /// One wine of an entry.
     ///
-    /// @param quantity the admitted units, or those that a lot or a place in the queue asks for
+    /// @param quantity the admitted units, or those that a lot asks for; 0 while the customer only waits
     /// @param position in the queue of this wine
     /// @param place of the lot in a ballot's draw of this wine, from 1
     /// @param won the units that the lot has won in a ballot

@@ -21,6 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import com.winemall.order.sales.core.Offer;
+import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the code of an admission once before the first release of this instance, and stores
@@ -64,9 +66,12 @@ public class EntryWarmUp {
     void runIfReleaseIsNear() {
         if (!hasRun) {
             var soon = clock.instant().plus(AHEAD);
-            sales.currentReleases().stream()
+            Offer.of(sales.currentReleases()).stream()
+                    .filter(offer -> offer.items().stream().allMatch(it -> it.status() == SaleStatus.SCHEDULED))
+                    .map(Offer::first)
+                    .filter(it -> it.isRelease() && it.item().position() == 0)
                     .filter(it ->
-                            it.status() == SaleStatus.SCHEDULED && it.opensAt().isBefore(soon))
+                            it.opensAt().isBefore(soon))
                     .findAny()
                     .ifPresent(this::run);
         }
@@ -87,7 +92,7 @@ public class EntryWarmUp {
         // The receipt names no real pool, so it could prove nothing.
         var admitted = new AdmissionResult.Admitted(admission(ids.next(), 1, now), false);
         json.writeValueAsString(
-                answers.of(release, admitted, new Standing(Grade.STANDARD, Set.of())).getBody());
+                answers.of(new Offer(List.of(release)), admitted, new Standing(Grade.STANDARD, Set.of())).getBody());
         json.writeValueAsString(EntryAnswers.notReady().document("/"));
         log.atInfo()
                 .addKeyValue("saleId", release.id())
@@ -96,6 +101,6 @@ public class EntryWarmUp {
     }
 
     private Admission admission(UUID poolId, long number, Instant now) {
-        return new Admission(poolId, number, ids.next(), ids.next(), null, 1, 0, number, now, now);
+        return new Admission(poolId, 0, number, ids.next(), ids.next(), null, 1, 0, number, now, now);
     }
 }

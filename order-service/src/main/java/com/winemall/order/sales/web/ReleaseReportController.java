@@ -82,9 +82,9 @@ class ReleaseReportController {
 
     @Operation(summary = "Compare a release in Redis and in the database")
     @GetMapping("/{id}/audit")
-    AuditView audit(@PathVariable UUID id) {
+    AuditView audit(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
         known.release(id);
-        return audits.audit(id)
+        return audits.audit(KnownSales.itemOf(known.offer(id), productId).id().value())
                 .map(AuditView::of)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -123,8 +123,8 @@ class ReleaseReportController {
 
     /// Both logs reveal the secret of the lottery.
     private void requireComplete(UUID id) {
-        var status = known.release(id).status();
-        if (!status.isOver() || status == SaleStatus.CLOSING) {
+        known.release(id);
+        if (known.offer(id).items().stream().anyMatch(it -> !it.status().isOver() || it.status() == SaleStatus.CLOSING)) {
             throw new ProblemException(
                     SaleProblem.WRONG_STATUS, "The log is available after the event has closed");
         }
@@ -169,8 +169,9 @@ class ReleaseReportController {
 
     @Operation(summary = "List the customers whose bottles are set aside and not paid for")
     @GetMapping("/{id}/holders")
-    PageOf<Holder> holders(@PathVariable UUID id, @Valid Paging paging) {
-        var release = known.release(id).id();
+    PageOf<Holder> holders(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
+        known.release(id);
+        var release = KnownSales.itemOf(known.offer(id), productId).id();
         return PageOf.of(
                 history.holders(release, paging), paging, () -> history.countHolders(release));
     }

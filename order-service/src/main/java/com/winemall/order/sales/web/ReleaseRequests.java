@@ -10,6 +10,7 @@ import com.winemall.starter.FreshIds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
+import com.winemall.firstcome.pool.LeaveResult;
 import org.springframework.stereotype.Component;
 
 /// A customer's requests to a release, other than the entry itself.
@@ -18,6 +19,7 @@ class ReleaseRequests implements CustomerRequests {
 
     private final AdmissionService admissions;
     private final EntryAnswers answers;
+    private final KnownSales known;
     private final Wishes wishes;
     private final FreshIds ids;
     private final Clock clock;
@@ -25,12 +27,14 @@ class ReleaseRequests implements CustomerRequests {
     ReleaseRequests(
             AdmissionService admissions,
             EntryAnswers answers,
+            KnownSales known,
             Wishes wishes,
             FreshIds ids,
             Clock clock) {
 
         this.admissions = admissions;
         this.answers = answers;
+        this.known = known;
         this.wishes = wishes;
         this.ids = ids;
         this.clock = clock;
@@ -38,13 +42,14 @@ class ReleaseRequests implements CustomerRequests {
 
     @Override
     public EntryView entryOf(Sale release, Caller caller) {
+        var offer = known.offer(release.id().value());
         return switch (admissions.status(release.id().value(), caller.id().value())) {
-            case AdmissionResult.Admitted(var admission, _) -> answers.admitted(admission);
+            case AdmissionResult.Admitted it -> answers.admitted(offer, it);
 
-            case AdmissionResult.Waiting(var position, _) -> EntryView.waiting(position);
+            case AdmissionResult.Waiting it -> answers.waiting(offer, it);
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
                     EntryView.queued(position, ticket, wait);
-            case AdmissionResult.InLottery(var lot) -> answers.inLottery(lot);
+            case AdmissionResult.InLottery(var lot) -> answers.inLottery(offer, lot);
             case AdmissionStatus.NotEntered _ ->
                     throw new ProblemException(
                             SaleProblem.ENTRY_NOT_FOUND, "Your entry does not exist, or has ended");
@@ -55,7 +60,17 @@ class ReleaseRequests implements CustomerRequests {
     /// Leaves the queue, the waiting room or the lottery.
     @Override
     public void leave(Sale release, Caller caller) {
-        switch (admissions.leave(release.id().value(), caller.id().value())) {
+        requireLeft(admissions.leave(release.id().value(), caller.id().value()));
+    }
+
+    @Override
+    public void leaveItem(Sale sale, Caller caller) {
+        var item = sale.item();
+        requireLeft(admissions.leave(item.offerId().value(), caller.id().value(), item.position()));
+    }
+
+    private static void requireLeft(LeaveResult result) {
+        switch (result) {
             case LEFT -> {}
             case NOT_IN_QUEUE ->
                     throw new ProblemException(

@@ -183,7 +183,7 @@ class SaleEntries implements EntryApi<EnterSale> {
                     });
             case Attempt.Again(var after, var waitsFor) -> new Decision.Again(after, waitsFor);
             case Attempt.Decided(var result) ->
-                    new Decision.Answer(() -> answers.of(entry.sale(), result, entry.standing()));
+                    new Decision.Answer(() -> answers.of(entry.offer(), result, entry.standing()));
         };
     }
 

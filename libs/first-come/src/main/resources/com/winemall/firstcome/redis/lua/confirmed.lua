@@ -4,7 +4,7 @@ local of_people, cursor, limit = ARGV[1] == 'people', ARGV[2], ARGV[3]
 local page = redis.call('HSCAN', of_people and PEOPLE or ANSWERS, cursor, 'COUNT', limit)
 local found = {}
 for i = 1, #page[2], 2 do
-  local person, packed = string.match(page[2][i], '^[^|]*'), page[2][i + 1]
+  local person, packed = string.match(page[2][i], '^[^|:]*'), page[2][i + 1]
   local admission = unpack_admission(packed)
   local is_confirmed
   if of_people then

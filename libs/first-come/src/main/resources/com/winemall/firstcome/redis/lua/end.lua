@@ -3,6 +3,7 @@
 -- includes the change. `what` is HELD, SOLD or RELEASED, and `given_back` is the admission's total.
 local person, ticket, quantity, given_back, what, code, epoch, writer, limit =
     ARGV[1], ARGV[2], tonumber(ARGV[3]), tonumber(ARGV[4]), ARGV[5], ARGV[6], ARGV[7], ARGV[8], tonumber(ARGV[9])
+local item = tonumber(ARGV[10])
 local state, current = unpack(redis.call('HMGET', POOL, 'state', 'epoch'))
 if not state then
   return { 'NOT_READY' }
@@ -16,8 +17,8 @@ if before == 'RELEASED' then
 end
 
 local function take_back(units)
-  add(before == 'SOLD' and 'sold' or 'held', -units)
-  add(state == 'CLOSED' and 'withdrawn' or 'free', units)
+  add(of(item, before == 'SOLD' and 'sold' or 'held'), -units)
+  add(of(item, field(of(item, 'open')) == '0' and 'withdrawn' or 'free'), units)
 end
 
 local back_before = tonumber(redis.call('HGET', ENDED, ticket .. '|back') or '0')
@@ -27,31 +28,31 @@ if given_back > back_before then
   take_back(given_back - back_before)
 end
 if what == 'HELD' or what == before then
-  return { 'DONE', serve_queue(writer, limit) }
+  return { 'DONE', serve_queues(writer, limit) }
 end
 redis.call('HSET', ENDED, ticket, what)
 if code ~= '' then
   count(code)
 end
 
-local admission = admission_of(person)
+local admission = admission_of(person, item)
 local is_current = admission and admission.ticket == ticket and (admission.state ~= 'W' and admission.state ~= 'w')
 if what == 'SOLD' then
-  add('held', -kept)
-  add('sold', kept)
+  add(of(item, 'held'), -kept)
+  add(of(item, 'sold'), kept)
   if is_current then
     admission.state = 'S'
     save(person, admission)
   end
   -- Fewer units can become free now, so the first person in the queue may have to leave it.
-  return { 'DONE', serve_queue(writer, limit) }
+  return { 'DONE', serve_queues(writer, limit) }
 end
 
 take_back(kept)
 if is_current then
   if code == 'refused' and admission.request ~= '' then
     -- The admission was never confirmed, so a repeated request is decided again.
-    redis.call('HDEL', ANSWERS, person .. '|' .. admission.request)
+    redis.call('HDEL', ANSWERS, of(item, person) .. '|' .. admission.request)
   end
   delete(person, admission)
 elseif admission and before == 'SOLD' then
@@ -62,4 +63,4 @@ elseif admission and before == 'SOLD' then
     save(person, admission)
   end
 end
-return { 'DONE', serve_queue(writer, limit) }
+return { 'DONE', serve_queues(writer, limit) }

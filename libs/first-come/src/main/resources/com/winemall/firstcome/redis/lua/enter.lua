@@ -1,12 +1,14 @@
 -- Decides about arrivals, in their order. Returns the entries of a draw that was due, and a reply for each
 -- arrival. docs/admission-log.md has the rules.
 local writer, steps_left, watermark = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]) or math.huge
-local FIELDS = { 'person', 'lot', 'reference', 'request', 'quantity', 'accepts_fewer', 'ticket', 'new_ticket',
+local FIELDS = { 'person', 'lot', 'reference', 'request', 'minimum', 'accepts_fewer', 'ticket', 'new_ticket',
   -- When it reached the gateway, and how long before an opening it takes part in the lottery.
   'at', 'window',
-  -- Only of a pool that opens in waves: this person's limit and opening, and the units that are kept for
-  -- later waves, as 'until:units' in the order of their times.
-  'per_person', 'opens', 'kept' }
+  -- This person's opening, only in a pool that opens in waves.
+  'opens',
+  -- JSON with `item`, `quantity` and `size` for each item. With waves, a line also has this person's limit
+  -- `per_person`, and the units that are `kept` for later waves, as 'until:units' in the order of their times.
+  'lines' }
 
 -- A caller waits for a draw that is at most this many microseconds away.
 local JUST_BEFORE = 1000000
@@ -14,12 +16,15 @@ local JUST_BEFORE = 1000000
 -- An arrival is dated back, and a draw is delayed, by at most this many microseconds.
 local LAG_MAX = 30000000
 
+-- For this many microseconds after others took units of an item, a person cannot be expected to know of it.
+local JUST_TAKEN = 30000000
+
 -- A Redis that has lost a pool has lost the watermarks, too. Every gateway reports again within this time.
 local REPORTS_WITHIN = 2000000
 local EPOCH_OF_FIRST_BUILD = 2
 
-local state, run, per_person_of_pool, has_queue, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
-    POOL, 'state', 'run', 'perPerson', 'line', 'rate', 'opens', 'closes'))
+local state, run, has_queue, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
+    POOL, 'state', 'run', 'line', 'rate', 'opens', 'closes'))
 
 -- `now` is set to the time of the arrival that is being decided. `last_arrival` is that of the last ticket or
 -- draw, and never goes back.
@@ -50,56 +55,144 @@ local function answer(arrival, counter, ...)
 end
 
 -- The units that are kept for later waves, and when the next one opens.
-local function kept_now(arrival)
-  for kept_until, units in string.gmatch(arrival.kept, '(%d+):(%d+)') do
-    if now < tonumber(kept_until) then
-      -- A pool grows and shrinks by the units of its last wave, also between a lot and its draw.
-      local growth = arrival.pool_quantity and units ~= '0' and number('quantity') - arrival.pool_quantity or 0
-      return math.max(0, units + growth), tonumber(kept_until)
+local function kept_at(line, at)
+  if not line.kept then
+    return 0
+  end
+  for kept_until, units in string.gmatch(line.kept, '(%d+):(%d+)') do
+    if at < tonumber(kept_until) then
+      -- An item grows and shrinks by the units of its last wave, also between a lot and its draw.
+      local growth = line.item_quantity and units ~= '0' and number(of(line.item, 'quantity')) - line.item_quantity
+      return math.max(0, units + (growth or 0)), tonumber(kept_until)
     end
   end
   return 0
 end
 
--- Whether an arrival asks for the same units as the request that led to this admission.
-local function asks_the_same(arrival, admission)
-  if arrival.accepts_fewer == '1' then
-    return admission.up_to == arrival.quantity
+local function filter(list, is_wanted)
+  local found = {}
+  for _, it in ipairs(list) do
+    if is_wanted(it) then
+      found[#found + 1] = it
+    end
   end
-  return admission.up_to == '0' and admission.quantity == arrival.quantity
+  return found
 end
 
--- The reply to a person who has an admission already, or had one for this request.
-local function reply_again(arrival, admission, quantity, per_person)
+-- Finds the line or the admission of an item.
+local function with_item(list, item)
+  for _, it in ipairs(list) do
+    if it.item == item then
+      return it
+    end
+  end
+end
+
+local function is_asked(line)
+  return line.quantity > 0
+end
+
+local function limit_of(line)
+  return line.per_person or tonumber(field(of(line.item, 'perPerson'))) or math.huge
+end
+
+local function units_bought(admission)
+  return admission and admission.sold + (admission.state == 'S' and admission.quantity or 0) or 0
+end
+
+-- Whether an arrival asks for the same units as the request that led to these admissions.
+local function asks_the_same(arrival, asked, admissions)
+  local accepts_fewer = arrival.accepts_fewer == '1'
+  for _, it in ipairs(admissions) do
+    local line = with_item(asked, it.item)
+    if not line or accepts_fewer ~= (it.up_to ~= '0')
+        or line.quantity ~= tonumber(accepts_fewer and it.up_to or it.quantity) then
+      return false
+    end
+  end
+  return accepts_fewer or #admissions == #asked
+end
+
+-- Packs those of these admissions that have the lowest number. The others came from queues later.
+local function pack_first(admissions)
+  local lowest, packed = math.huge, {}
+  for _, it in ipairs(admissions) do
+    lowest = math.min(lowest, it.number)
+  end
+  for _, it in ipairs(admissions) do
+    packed[#packed + 1] = tonumber(it.number) == lowest and pack(it) or nil
+  end
+  return unpack(packed)
+end
+
+local function is_unwritten(admission)
+  return admission.state == 'h' or admission.state == 'w'
+end
+
+local function is_unpaid(admission)
+  return admission.state == 'H'
+end
+
+-- The reply to a person who has admissions already, or had some for this request.
+local function reply_again(arrival, asked, own)
   local person, request = arrival.person, arrival.request
-  if admission and (admission.state == 'h' or admission.state == 'w') then
+  if #filter(own, is_unwritten) > 0 then
     return { 'UNWRITTEN' }
   end
-  if admission and admission.state ~= 'S' and request == admission.request
-      and asks_the_same(arrival, admission) and redis.call('SREM', UNTOLD, person) == 1 then
+  local live = filter(own, function(it) return it.request == request and (is_unpaid(it) or waits(it)) end)
+  local is_same = #live > 0 and asks_the_same(arrival, asked, live)
+  if is_same and redis.call('SREM', UNTOLD, person) == 1 then
     -- Decided at the opening, and told now.
-    if admission.state == 'H' then
-      return answer(arrival, nil, 'ADMITTED_EARLY', pack(admission))
-    end
-    return answer(arrival, nil, 'JOINED_EARLY', redis.call('ZRANK', QUEUE, person) + 1)
+    local held = filter(live, is_unpaid)
+    return answer(arrival, nil, #held > 0 and 'ADMITTED_EARLY' or 'JOINED_EARLY', positions(own), pack_first(held))
   end
-  if admission and admission.state == 'W' then
-    if request ~= '' and request == admission.request and not asks_the_same(arrival, admission) then
+  local before = request ~= '' and admissions_of(person, request) or {}
+  if request ~= '' and #before == 0 and #live > 0 and not is_same then
+    return answer(arrival, 'duplicates', 'KEY_REUSED')
+  end
+  if #filter(own, function(it) return waits(it) and with_item(asked, it.item) end) == #asked then
+    return answer(arrival, 'duplicates', 'WAITING', positions(own))
+  end
+  if #before > 0 then
+    if not asks_the_same(arrival, asked, before) or not (is_same or #filter(live, waits) == 0) then
       return answer(arrival, 'duplicates', 'KEY_REUSED')
     end
-    return answer(arrival, 'duplicates', 'WAITING', redis.call('ZRANK', QUEUE, person) + 1)
+    return answer(arrival, 'duplicates', 'SAME', positions(own), pack_first(before))
   end
-  local before = request ~= '' and redis.call('HGET', ANSWERS, person .. '|' .. request)
-  if before then
-    if not asks_the_same(arrival, unpack_admission(before)) then
-      return answer(arrival, 'duplicates', 'KEY_REUSED')
+  for _, it in ipairs(own) do
+    local line = it.state == 'S' and with_item(asked, it.item)
+    if is_unpaid(it) or (line and units_bought(it) + line.quantity > limit_of(line)) then
+      return answer(arrival, 'duplicates', 'ALREADY', pack(it))
     end
-    return answer(arrival, 'duplicates', 'SAME', before)
   end
-  if admission and (admission.state == 'H'
-      or tonumber(admission.sold) + tonumber(admission.quantity) + quantity > per_person) then
-    return answer(arrival, 'duplicates', 'ALREADY', pack(admission))
+end
+
+local function reply_over_limit(arrival, asked)
+  for _, line in ipairs(asked) do
+    if line.quantity > limit_of(line) then
+      return answer(arrival, nil, 'TOO_MANY', limit_of(line))
+    end
   end
+end
+
+-- The minimum yields to what the person can get at the time `at`. Units that are not there count towards it only
+-- if others have just taken them. A lot was checked when it was taken.
+local function reply_below_minimum(arrival, own, at)
+  if arrival.minimum == '0' or arrival.is_drawn then
+    return nil
+  end
+  local possible, counted = 0, 0
+  for _, line in ipairs(arrival.lines) do
+    local item = line.item
+    local admission = with_item(own, item)
+    local free = (at > now or queue_length(item) == 0) and number(of(item, 'free')) - kept_at(line, at) or 0
+    local units = math.max(0, math.min(free, limit_of(line) - units_bought(admission)))
+    local is_news = is_open(item) and not waits(admission) and now < number(of(item, 'takenAt')) + JUST_TAKEN
+    possible = possible + units * line.size
+    counted = counted + (is_news and line.quantity or math.min(line.quantity, units)) * line.size
+  end
+  local minimum = math.min(arrival.minimum, possible)
+  return counted < minimum and answer(arrival, nil, 'BELOW_MINIMUM', minimum)
 end
 
 -- The waiting room admits one arrival every 1/rate seconds, and up to `rate` at once after a pause.
@@ -115,12 +208,12 @@ local function reply_of_waiting_room(arrival)
   end
   if not slot then
     local due = math.max(number('nextDue'), clock - 1000000) + 1000000 / tonumber(rate)
-    redis.call('HSET', POOL, 'nextDue', string.format('%.0f', due))
+    set('nextDue', digits(due))
     local too_many = due > clock
     local at = too_many and due + CALLED_AHEAD or number('lastTurn')
     if at > clock then
       slot = { at = at, ticket = arrival.new_ticket }
-      redis.call('HSET', POOL, 'lastTurn', string.format('%.0f', at))
+      set('lastTurn', digits(at))
       redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, arrival.new_ticket))
     end
     if too_many then
@@ -140,11 +233,18 @@ local next_lot = first_lot()
 
 -- A person has one lot. The first arrival counts. A later one stores that lot once more, so that no reply
 -- confirms a lot whose commit is still under way.
-local function join_lottery(arrival, opens)
+local function join_lottery(arrival, own, opens)
   local first = arrival_of(arrival.lot)
   if not first then
+    local refusal = reply_below_minimum(arrival, own, opens)
+    if refusal then
+      return refusal
+    end
     first = arrival
-    first.draw_at, first.pool_quantity = string.format('%.0f', opens), first.pool_quantity or field('quantity')
+    first.draw_at = digits(opens)
+    for _, line in ipairs(first.lines) do
+      line.item_quantity = line.item_quantity or line.kept and field(of(line.item, 'quantity'))
+    end
     save_lot(first)
     next_lot = first_lot()
   end
@@ -156,91 +256,138 @@ local function join_lottery(arrival, opens)
   return { 'DRAWN_SOON', entry, math.ceil((opens > clock and opens - clock or opens - now) / 1000) }
 end
 
-local function decide(arrival)
-  local person, quantity = arrival.person, tonumber(arrival.quantity)
-  local in_waves = arrival.opens ~= ''
-  local opens = in_waves and arrival.opens or opens_of_pool
-  local per_person = tonumber(in_waves and arrival.per_person or per_person_of_pool)
+-- Returns the units that are kept for later waves, the next opening, and whether its lottery takes entries.
+local function next_wave_of(arrival, line)
+  local kept, opens = kept_at(line, now)
+  return kept, opens, kept > 0 and opens - now <= tonumber(arrival.window) and is_open(line.item)
+end
 
-  local window = tonumber(arrival.window)
-  if closes ~= '' and now >= tonumber(closes) then
-    return answer(arrival, nil, 'CLOSED')
-  end
-  local ahead = tonumber(opens) - now
-  if ahead > window then
-    return answer(arrival, nil, 'NOT_OPEN')
-  end
-  if ahead > 0 then
-    return quantity > per_person and answer(arrival, nil, 'TOO_MANY', per_person)
-      or join_lottery(arrival, tonumber(opens))
-  end
-
-  local admission = admission_of(person)
-  local reply = reply_again(arrival, admission, quantity, per_person)
-  if reply then
-    return reply
-  end
-  local kept, next_wave = kept_now(arrival)
-  local is_next_lottery_open = kept > 0 and next_wave - now <= window
-  if state == 'PAUSED' and not is_next_lottery_open then
-    return answer(arrival, nil, 'PAUSED')
-  end
-  if quantity > per_person then
-    return answer(arrival, nil, 'TOO_MANY', per_person)
-  end
-
-  local free = number('free') - kept
-  local accepts_fewer = arrival.accepts_fewer == '1'
-  local units = needed(quantity, accepts_fewer, free)
+-- What one line could get: 'UNITS' and how many, 'LOT' and the opening, 'QUEUE', or nothing.
+local function chance_of(arrival, line)
+  local item, window = line.item, tonumber(arrival.window)
+  local kept, next_wave, is_next_lottery_open = next_wave_of(arrival, line)
+  local free = number(of(item, 'free')) - kept
+  local units = needed(line.quantity, arrival.accepts_fewer == '1', free)
   -- Units can come back between two parts of a draw. No lot gets what a better one was refused.
-  local refused = arrival.is_drawn and tonumber(field('refused:' .. arrival.draw_at)) or math.huge
-  local fits = state == 'OPEN' and free >= units and units < refused and redis.call('ZCARD', QUEUE) == 0
+  local refusal = arrival.is_drawn and of(item, 'refused:' .. arrival.draw_at)
+  local refused = refusal and tonumber(field(refusal)) or math.huge
+  local fits = state == 'OPEN' and free >= units and units < refused and queue_length(item) == 0
   local is_wide_draw = arrival.is_drawn and window > JUST_BEFORE
-  if not fits and arrival.is_drawn then
-    redis.call('HSET', POOL, 'refused:' .. arrival.draw_at, math.min(units, refused))
+  if not fits and refusal and units < refused then
+    set(refusal, units)
   end
   if not fits and is_wide_draw and kept > 0 then
-    arrival.queue_ends = string.format('%.0f', next_wave - window)
-    limit_queue(arrival)
+    line.queue_ends = digits(next_wave - window)
+    limit_queue(line)
   end
   -- People of an earlier wave take part in the lottery of the next one, like all others. So do the units that
   -- come back meanwhile, if lots of that wave have lost.
-  if is_next_lottery_open and (not fits or number('queueEnds') == next_wave - window) then
-    return join_lottery(arrival, next_wave)
+  if is_next_lottery_open and (not fits or number(of(item, 'queueEnds')) == next_wave - window) then
+    return 'LOT', next_wave
   end
-  -- The pool's own queue begins when nothing is kept any more. The lots of a wide lottery wait in any case,
+  if fits then
+    return 'UNITS', units
+  end
+  -- The item's own queue begins when nothing is kept any more. The lots of a wide lottery wait in any case,
   -- so that a unit that a winner does not take goes to the next lot.
   local may_wait = (has_queue == '1' and kept == 0) or is_wide_draw
-  if not fits and (not may_wait or wants_too_much(units, free)) then
-    return answer(arrival, 'soldOut', 'SOLD_OUT')
-  end
+  return may_wait and is_open(item) and not wants_too_much(item, units, free) and 'QUEUE'
+end
 
-  reply = not arrival.is_drawn and reply_of_waiting_room(arrival)
-  if reply then
-    return reply
-  end
+local function new_admission(arrival, own, line, units)
+  local last = with_item(own, line.item)
+  return { item = line.item, state = 'w', ticket = digits(add('tickets', 1)), number = '0',
+    quantity = units, up_to = arrival.accepts_fewer == '1' and line.quantity or '0',
+    sold = units_bought(last), arrived = digits(now), admitted = '0',
+    reference = arrival.reference, bought = last and last.reference or '', request = arrival.request }
+end
 
+-- Admits the person to the `granted` units, and to the queues of the lines `to_queue`.
+local function give_places(arrival, own, granted, to_queue)
+  local person, admissions = arrival.person, {}
   redis.call('SREM', UNTOLD, person)
   last_arrival = math.max(last_arrival, now)
-  local sold, bought = 0, ''
-  if admission then
-    sold, bought = tonumber(admission.sold) + tonumber(admission.quantity), admission.reference
+  for i, grant in ipairs(granted) do
+    admissions[i] = new_admission(arrival, own, grant.line, grant.units)
+    set(of(grant.line.item, 'takenAt'), admissions[i].arrived)
   end
-  local newcomer = { state = 'w', ticket = string.format('%.0f', add('tickets', 1)), number = '0',
-    quantity = fits and units or quantity, up_to = accepts_fewer and arrival.quantity or '0',
-    sold = sold, arrived = string.format('%.0f', now), admitted = '0',
-    reference = arrival.reference, bought = bought, request = arrival.request }
-  if fits then
-    return answer(arrival, nil, 'ADMITTED', admit(writer, person, newcomer))
+  if #granted > 0 then
+    admit(person, admissions)
   end
-  if kept > 0 then
-    arrival.queue_units = string.format('%.0f', number('quantity') - kept)
-    limit_queue(arrival)
+  for _, line in ipairs(to_queue) do
+    local it, kept = new_admission(arrival, own, line, line.quantity), kept_at(line, now)
+    if #admissions > 0 then
+      -- A place in a queue is admitted on its own, so it needs a UUID of its own.
+      it.reference = string.sub(it.reference, 1, 24) .. string.sub(redis.sha1hex(of(it.item, it.reference)), 1, 12)
+    end
+    if kept > 0 then
+      line.queue_units = digits(number(of(it.item, 'quantity')) - kept)
+      limit_queue(line)
+    end
+    save(person, it)
+    enqueue(person, it)
+    it.change, it.position = 'JOINED', queue_length(it.item)
+    table.insert(admissions, it)
   end
-  save(person, newcomer)
-  redis.call('ZADD', QUEUE, newcomer.ticket, person)
-  newcomer.position = redis.call('ZCARD', QUEUE)
-  return answer(arrival, 'waiting', 'JOINED', append(writer, 'JOINED', person, newcomer), newcomer.position)
+  local entry = append(writer, person, admissions)
+  return answer(arrival, #granted == 0 and 'waiting', #granted > 0 and 'ADMITTED' or 'JOINED', entry, positions(own))
+end
+
+local function decide_lines(arrival, asked, own)
+  local granted, to_queue, next_wave, is_waiting = {}, {}, nil, false
+  for _, line in ipairs(asked) do
+    local chance, value = chance_of(arrival, line)
+    if waits(with_item(own, line.item)) then
+      is_waiting = true
+    elseif chance == 'UNITS' then
+      table.insert(granted, { line = line, units = value })
+    elseif chance == 'QUEUE' then
+      table.insert(to_queue, line)
+    elseif chance == 'LOT' then
+      next_wave = value
+    end
+  end
+  -- Queues are served one by one, so they cannot give several items together.
+  if arrival.accepts_fewer ~= '1' and #asked > 1 and #granted < #asked then
+    granted, to_queue, is_waiting = {}, {}, false
+  end
+  if #granted == 0 and next_wave then
+    return join_lottery(arrival, own, next_wave)
+  end
+  if state == 'PAUSED' then
+    return answer(arrival, nil, 'PAUSED')
+  end
+  if #granted + #to_queue == 0 then
+    return is_waiting and answer(arrival, 'duplicates', 'WAITING', positions(own))
+      or answer(arrival, 'soldOut', 'SOLD_OUT')
+  end
+  return #granted > 0 and reply_below_minimum(arrival, own, now)
+    or not arrival.is_drawn and reply_of_waiting_room(arrival)
+    or give_places(arrival, own, granted, to_queue)
+end
+
+-- A paused pool still takes lots for its next wave.
+local function reply_of_pause(arrival, asked)
+  return state == 'PAUSED'
+    and #filter(asked, function(line) return select(3, next_wave_of(arrival, line)) end) == 0
+    and answer(arrival, nil, 'PAUSED')
+end
+
+local function decide(arrival)
+  local opens = tonumber(arrival.opens) or tonumber(opens_of_pool)
+  if closes ~= '' and now >= tonumber(closes) then
+    return answer(arrival, nil, 'CLOSED')
+  end
+  if opens - now > tonumber(arrival.window) then
+    return answer(arrival, nil, 'NOT_OPEN')
+  end
+  local asked = filter(arrival.lines, is_asked)
+  if opens > now then
+    return reply_over_limit(arrival, asked) or join_lottery(arrival, {}, opens)
+  end
+  local own = admissions_of(arrival.person)
+  return reply_again(arrival, asked, own) or reply_of_pause(arrival, asked) or reply_over_limit(arrival, asked)
+    or decide_lines(arrival, asked, own)
 end
 
 local entries_of_draw = {}
@@ -268,21 +415,20 @@ local function draw_next_lot()
   next_lot = first_lot()
 end
 
-local has_limited_queue = field('queueUnits')
-
-local function dismiss_next_of_wave()
-  local person = redis.call('ZRANGE', QUEUE, 0, 0)[1]
+local function dismiss_next_of_wave(item)
+  local person = queue_head(item, 1)[1]
   if person then
-    table.insert(entries_of_draw, dismiss(writer, person, admission_of(person)))
+    table.insert(entries_of_draw, dismiss(writer, person, admission_of(person, item)))
   else
-    redis.call('HDEL', POOL, 'queueUnits')
+    set(of(item, 'queueUnits'), false)
   end
 end
 
 local function next_step()
   local is_lot_due = state == 'OPEN' and next_lot and next_lot.opens <= complete_until()
-  if has_limited_queue and is_queue_over(is_lot_due and next_lot.opens or clock) then
-    return dismiss_next_of_wave
+  local item = item_with_queue_over(is_lot_due and next_lot.opens or clock)
+  if item then
+    return function() dismiss_next_of_wave(item) end
   end
   return is_lot_due and draw_next_lot
 end
@@ -292,7 +438,7 @@ end
 local is_all_stored = redis.call('XLEN', ENTRIES) == 0
 local is_draw_unstored = not is_all_stored and clock < number('drawnAt') + LAG_MAX
 if is_all_stored then
-  redis.call('HDEL', POOL, 'drawnAt')
+  set('drawnAt', false)
 end
 
 -- Draws the lotteries that are complete. They keep their lots during a pause. Returns false if something is left
@@ -304,7 +450,6 @@ local function draw()
   local step = next_step()
   while step and steps_left > 0 do
     step()
-    has_limited_queue = field('queueUnits')
     step, steps_left = next_step(), steps_left - 1
   end
   return not step
@@ -316,7 +461,7 @@ local function awaits_gateways(arrival)
   local function is_between(opens)
     return from < tonumber(opens) and tonumber(opens) <= now
   end
-  for opens in string.gmatch(arrival.kept, '(%d+):') do
+  for opens in string.gmatch(arrival.lines[1].kept or '', '(%d+):') do
     if is_between(opens) then
       return true
     end
@@ -344,6 +489,7 @@ for at = 4, #ARGV, #FIELDS do
   for i, name in ipairs(FIELDS) do
     arrival[name] = ARGV[at + i - 1]
   end
+  arrival.lines = cjson.decode(arrival.lines)
   local reply
   if is_ready then
     reply = reply_to(arrival)
@@ -356,10 +502,10 @@ for at = 4, #ARGV, #FIELDS do
   clock = clock + 1
 end
 if is_ready then
-  redis.call('HSET', POOL, 'lastArrival', string.format('%.0f', last_arrival))
+  set('lastArrival', digits(last_arrival))
 end
-if #entries_of_draw > 0 then
-  redis.call('HSETNX', POOL, 'drawnAt', string.format('%.0f', clock))
+if #entries_of_draw > 0 and not field('drawnAt') then
+  set('drawnAt', digits(clock))
 end
 for counter, times in pairs(counts) do
   count(counter, times)

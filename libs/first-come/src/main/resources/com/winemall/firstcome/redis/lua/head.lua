@@ -1,9 +1,16 @@
--- Returns the first people in the queue with their tickets. Returns nothing if the queue has not moved
+-- Returns the first people in each queue, with item, ticket and position. Returns nothing if no queue has moved
 -- since the last call, or if that was less than an interval ago.
 local limit, interval_millis = tonumber(ARGV[1]), tonumber(ARGV[2])
 local moves = number('moves')
 if moves == number('movesTold') or now < number('movesToldAt') + interval_millis * 1000 then
   return {}
 end
-redis.call('HSET', POOL, 'movesTold', moves, 'movesToldAt', string.format('%.0f', now))
-return redis.call('ZRANGE', QUEUE, 0, limit - 1, 'WITHSCORES')
+set('movesTold', moves)
+set('movesToldAt', digits(now))
+local heads = {}
+for _, item in ipairs(items()) do
+  for position, person in ipairs(queue_head(item, limit)) do
+    heads[#heads + 1] = { person, item, redis.call('ZSCORE', QUEUE, of(item, person)) % TICKETS_MAX, position }
+  end
+end
+return { heads }

@@ -1,22 +1,27 @@
--- Takes a person out of the queue, the waiting room or the lottery. The next one in the queue may want less,
--- so it is served.
-local person, writer, limit, lot = ARGV[1], ARGV[2], tonumber(ARGV[3]), ARGV[4]
+-- Takes a person out of the queues, the waiting room and the lottery, or only out of the queue of one item. The
+-- next one in a queue may want less, so it is served.
+local person, writer, limit, lot, only = ARGV[1], ARGV[2], tonumber(ARGV[3]), ARGV[4], tonumber(ARGV[5])
 local state, run = unpack(redis.call('HMGET', POOL, 'state', 'run'))
 if not state or state == 'REBUILDING' or is_outdated(run) then
   return { 'NOT_READY' }
 end
-local arrival = state ~= 'CLOSED' and arrival_of(lot)
+local entries, waiting = {}, {}
+local arrival = state ~= 'CLOSED' and not only and arrival_of(lot)
 if arrival then
   delete_lot(lot)
-  return { 'LEFT', { append_lot(writer, 'LEFT', arrival) } }
+  table.insert(entries, append_lot(writer, 'LEFT', arrival))
 end
-local admission = admission_of(person)
-if not admission or redis.call('ZREM', QUEUE, person) == 0 then
-  return redis.call('HDEL', ROOM, person) == 1 and { 'LEFT', {} } or { 'NOT_ENTERED' }
+for _, admission in ipairs(admissions_of(person)) do
+  if waits(admission) and (not only or admission.item == only) then
+    table.insert(waiting, admission)
+  end
 end
-add('moves', 1)
-local left = append(writer, 'LEFT', person, admission)
-delete(person, admission)
-local entries = serve_queue(writer, limit)
-table.insert(entries, 1, left)
-return { 'LEFT', entries }
+if #waiting > 0 then
+  add('moves', 1)
+  table.insert(entries, leave_queues(writer, person, waiting))
+  for _, entry in ipairs(serve_queues(writer, limit)) do
+    table.insert(entries, entry)
+  end
+end
+local was_in_room = not only and redis.call('HDEL', ROOM, person) == 1
+return (#entries > 0 or was_in_room) and { 'LEFT', entries } or { 'NOT_ENTERED' }

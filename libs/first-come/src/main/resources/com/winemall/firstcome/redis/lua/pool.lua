@@ -2,9 +2,9 @@
 --
 -- All keys of a pool have its id as their hash tag. Every script gets them in this order:
 local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, LOTS, LOT_ARRIVALS, UNTOLD = unpack(KEYS)
--- POOL     hash: state, epoch, run, quantity, free, held, sold, withdrawn, …
--- PEOPLE   hash: person → last admission, as `pack` writes it
--- QUEUE    sorted set: waiting people by ticket
+-- POOL     hash: state, epoch, run, items, …, and for each item quantity, free, held, sold, withdrawn, …
+-- PEOPLE   hash: person → last admission to an item, as `pack` writes it
+-- QUEUE    sorted set: waiting people by item and ticket
 -- ENTRIES  stream: decisions that PostgreSQL has not stored yet
 -- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|back' → the units given back
 -- ANSWERS  hash: 'person|request' → the admission that a repeated request returns
@@ -13,6 +13,9 @@ local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, LOTS, LOT_ARR
 -- LOTS     sorted set: the lots that have yet to be drawn, by their opening
 -- LOT_ARRIVALS  hash: lot → the arrival that its draw will decide, as JSON
 -- UNTOLD   set: the people who got a place in a draw, and have not asked for it yet
+--
+-- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, QUEUE and ANSWERS, have the
+-- names that `of` makes.
 
 local GROUP = 'writers'
 
@@ -33,17 +36,97 @@ local function is_outdated(run)
   return current_run() ~= run
 end
 
+-- Each field of POOL is read once in a script, so all changes go through `set` and `add`.
+local fields = {}
+
 local function field(name)
-  return redis.call('HGET', POOL, name)
+  if fields[name] == nil then
+    fields[name] = redis.call('HGET', POOL, name)
+  end
+  return fields[name]
 end
 
 local function number(name)
-  return tonumber(field(name) or '0')
+  return tonumber(field(name) or 0)
+end
+
+local function digits(value)
+  return string.format('%.0f', value)
+end
+
+-- `false` deletes the field.
+local function set(name, value)
+  fields[name] = value
+  if value then
+    redis.call('HSET', POOL, name, value)
+  else
+    redis.call('HDEL', POOL, name)
+  end
 end
 
 -- Lua negates 0 to -0, which is no integer for Redis.
 local function add(name, amount)
-  return redis.call('HINCRBY', POOL, name, amount == 0 and 0 or amount)
+  fields[name] = redis.call('HINCRBY', POOL, name, amount == 0 and 0 or amount)
+  return fields[name]
+end
+
+-- Formatting a number is slow in Lua, so it is done once for each item.
+local suffixes = { [0] = '' }
+
+local function of(item, name)
+  suffixes[item] = suffixes[item] or ':' .. item
+  return name .. suffixes[item]
+end
+
+local known_items
+
+local function items()
+  known_items = known_items or cjson.decode(field('items') or '[]')
+  return known_items
+end
+
+-- An item is not open before it has joined the pool, nor after it or the pool has closed.
+local function is_open(item)
+  return field(of(item, 'open')) == '1'
+end
+
+-- The queues share one sorted set, in which each item has a range of scores.
+local TICKETS_MAX = 1e12
+
+local function score(item, ticket)
+  return digits(item * TICKETS_MAX + ticket)
+end
+
+local queue_lengths = {}
+
+local function queue_length(item)
+  queue_lengths[item] = queue_lengths[item] or redis.call('ZCOUNT', QUEUE, score(item, 1), score(item, TICKETS_MAX))
+  return queue_lengths[item]
+end
+
+local function queue_head(item, limit)
+  local people = redis.call('ZRANGEBYSCORE', QUEUE, score(item, 1), score(item, TICKETS_MAX), 'LIMIT', 0, limit)
+  for i, member in ipairs(people) do
+    people[i] = string.match(member, '^[^:]*')
+  end
+  return people
+end
+
+local function enqueue(person, admission)
+  local item = admission.item
+  queue_lengths[item] = queue_length(item) + redis.call('ZADD', QUEUE, score(item, admission.ticket), of(item, person))
+end
+
+local function dequeue(person, item)
+  queue_lengths[item] = queue_length(item) - redis.call('ZREM', QUEUE, of(item, person))
+end
+
+local function close(item)
+  set(of(item, 'open'), '0')
+  add(of(item, 'withdrawn'), number(of(item, 'free')))
+  set(of(item, 'free'), 0)
+  redis.call('ZREMRANGEBYSCORE', QUEUE, score(item, 1), score(item, TICKETS_MAX))
+  queue_lengths[item] = 0
 end
 
 local function count(code, times)
@@ -73,17 +156,22 @@ end
 
 -- The lots that lose in an earlier wave wait only for the units of that wave, and only until the next lottery
 -- opens. Their arrivals carry these limits, so that a rebuild finds them.
-local function limit_queue(arrival)
-  if arrival.queue_units then
-    redis.call('HSET', POOL, 'queueUnits', arrival.queue_units)
+local function limit_queue(line)
+  if line.queue_units then
+    set(of(line.item, 'queueUnits'), line.queue_units)
   end
-  if arrival.queue_ends then
-    redis.call('HSET', POOL, 'queueEnds', arrival.queue_ends)
+  if line.queue_ends then
+    set(of(line.item, 'queueEnds'), line.queue_ends)
   end
 end
 
-local function is_queue_over(at)
-  return field('queueUnits') and number('queueEnds') <= at
+-- Returns an item whose limited queue is over at this time.
+local function item_with_queue_over(at)
+  for _, item in ipairs(items()) do
+    if field(of(item, 'queueUnits')) and number(of(item, 'queueEnds')) <= at then
+      return item
+    end
+  end
 end
 
 -- The states of an admission:
@@ -94,32 +182,60 @@ end
 local function pack(admission)
   return table.concat({ admission.state, admission.ticket, admission.number, admission.quantity, admission.sold,
     admission.arrived, admission.admitted, admission.reference, admission.bought, admission.up_to,
-    admission.request }, '|')
+    admission.item, admission.request }, '|')
 end
 
 local function unpack_admission(packed)
   if not packed then
     return nil
   end
-  local state, ticket, admission_number, quantity, sold, arrived, admitted, reference, bought, up_to, request =
-      string.match(packed, '^(%a)|(%d+)|(%d+)|(%d+)|(%d+)|(%d+)|(%d+)|([^|]*)|([^|]*)|(%d+)|(.*)$')
+  local state, ticket, admission_number, quantity, sold, arrived, admitted, reference, bought, up_to, item, request =
+      string.match(packed, '^(%a)|(%d+)|(%d+)|(%d+)|(%d+)|(%d+)|(%d+)|([^|]*)|([^|]*)|(%d+)|(%d+)|(.*)$')
   return { state = state, ticket = ticket, number = admission_number, quantity = quantity, sold = sold,
     arrived = arrived, admitted = admitted, reference = reference, bought = bought,
-    up_to = up_to, request = request }
+    up_to = up_to, item = tonumber(item), request = request }
 end
 
-local function admission_of(person)
-  return unpack_admission(redis.call('HGET', PEOPLE, person))
+local function admission_of(person, item)
+  return unpack_admission(redis.call('HGET', PEOPLE, of(item, person)))
+end
+
+-- Returns a person's admissions to all items: the last ones, or those that answer a request.
+local function admissions_of(person, request)
+  local names, found = {}, {}
+  for i, item in ipairs(items()) do
+    names[i] = request and of(item, person) .. '|' .. request or of(item, person)
+  end
+  for _, packed in ipairs(redis.call('HMGET', request and ANSWERS or PEOPLE, unpack(names))) do
+    found[#found + 1] = unpack_admission(packed)
+  end
+  return found
+end
+
+-- Closing an item empties its queue, and leaves the admissions in PEOPLE as they are.
+local function waits(admission)
+  return admission and (admission.state == 'W' or admission.state == 'w') and is_open(admission.item)
+end
+
+-- Returns 'item:position' for each of these admissions that waits, separated by spaces.
+local function positions(admissions)
+  local found = {}
+  for _, it in ipairs(admissions) do
+    if waits(it) then
+      found[#found + 1] = it.item .. ':' .. redis.call('ZCOUNT', QUEUE, score(it.item, 1), score(it.item, it.ticket))
+    end
+  end
+  return table.concat(found, ' ')
 end
 
 local function save(person, admission)
-  redis.call('HSET', PEOPLE, person, pack(admission))
+  redis.call('HSET', PEOPLE, of(admission.item, person), pack(admission))
 end
 
 -- Deletes the last admission of a person, but keeps what was bought before.
 local function delete(person, admission)
   if tonumber(admission.sold) == 0 then
-    redis.call('HDEL', PEOPLE, person)
+    redis.call('HDEL', PEOPLE, of(admission.item, person))
     return
   end
   admission.state, admission.quantity, admission.request = 'S', 0, ''
@@ -159,36 +275,35 @@ local function append_lot(writer, state, arrival)
     'state', state, 'arrival', cjson.encode(arrival) })
 end
 
-local function append(writer, kind, person, admission)
-  local entry = { 'kind', kind, 'epoch', field('epoch') }
-  if person then
-    for _, part in ipairs({ 'person', person, 'ticket', admission.ticket, 'number', admission.number,
-      'quantity', admission.quantity, 'reference', admission.reference, 'request', admission.request,
-      'arrived', admission.arrived, 'admitted', admission.admitted, 'position', admission.position or 0,
-      'upTo', admission.up_to, 'unserved', admission.unserved and 1 or 0 }) do
-      entry[#entry + 1] = part
-    end
+-- Appends the changes of one decision as one entry, so that they are stored together or not at all. The `change`
+-- of each admission is ADMITTED, JOINED or LEFT.
+local function append(writer, person, admissions)
+  local entry = { 'kind', 'CHANGED', 'epoch', field('epoch'), 'person', person }
+  for i, it in ipairs(admissions) do
+    entry[#entry + 1] = 'change' .. i
+    entry[#entry + 1] = table.concat({ it.change, it.position or '0', it.unserved and '1' or '0', pack(it) }, '|')
   end
   return append_entry(writer, entry)
 end
 
 local function save_answer(person, admission)
   if admission.request ~= '' then
-    redis.call('HSET', ANSWERS, person .. '|' .. admission.request, pack(admission))
+    redis.call('HSET', ANSWERS, of(admission.item, person) .. '|' .. admission.request, pack(admission))
   end
 end
 
-local function admit(writer, person, admission)
-  admission.number = string.format('%.0f', add('numbers', 1))
-  admission.admitted = string.format('%.0f', now)
-  admission.state = 'h'
-  add('free', -admission.quantity)
-  add('held', admission.quantity)
-  add('unwritten', admission.quantity)
-  save(person, admission)
-  save_answer(person, admission)
+-- Gives the units of these admissions to a person, under one number.
+local function admit(person, admissions)
+  local admission_number = digits(add('numbers', 1))
+  for _, it in ipairs(admissions) do
+    it.number, it.admitted, it.state, it.change = admission_number, digits(now), 'h', 'ADMITTED'
+    add(of(it.item, 'free'), -it.quantity)
+    add(of(it.item, 'held'), it.quantity)
+    add(of(it.item, 'unwritten'), it.quantity)
+    save(person, it)
+    save_answer(person, it)
+  end
   count('admitted')
-  return append(writer, 'ADMITTED', person, admission)
 end
 
 -- The units that a person needs to be admitted now. One who accepts fewer takes those that are free.
@@ -197,48 +312,91 @@ local function needed(quantity, accepts_fewer, free)
 end
 
 -- Whether a person wants more units than could become free, even if all held units were given back.
-local function wants_too_much(quantity, free)
-  return free > 0 and quantity > free + number('held')
+local function wants_too_much(item, quantity, free)
+  return free > 0 and quantity > free + number(of(item, 'held'))
+end
+
+local function leave_queues(writer, person, admissions)
+  for _, admission in ipairs(admissions) do
+    dequeue(person, admission.item)
+    admission.change = 'LEFT'
+  end
+  local entry = append(writer, person, admissions)
+  for _, admission in ipairs(admissions) do
+    delete(person, admission)
+  end
+  return entry
 end
 
 -- Takes a person out of the queue who will get no units.
 local function dismiss(writer, person, admission)
-  redis.call('ZREM', QUEUE, person)
   admission.unserved = true
-  local entry = append(writer, 'LEFT', person, admission)
-  delete(person, admission)
-  return entry
+  return leave_queues(writer, person, { admission })
 end
 
-local function free_for_queue()
-  local units = tonumber(field('queueUnits'))
-  return number('free') - (units and math.max(0, number('quantity') - units) or 0)
+local function free_for_queue(item)
+  local units = tonumber(field(of(item, 'queueUnits')))
+  return number(of(item, 'free')) - (units and math.max(0, number(of(item, 'quantity')) - units) or 0)
 end
 
--- Serves the queue in order while there are enough units for the first person. People who want more units
+-- Serves each queue in order while there are enough units for the first person. People who want more units
 -- than can become free leave the queue. Serves at most `limit` people, to keep the script short.
-local function serve_queue(writer, limit)
+local function serve_queues(writer, limit)
   local entries = {}
-  while #entries < limit and field('state') == 'OPEN' do
-    local person = redis.call('ZRANGE', QUEUE, 0, 0)[1]
-    if not person or (#entries == 0 and is_outdated(field('run'))) then
-      break
-    end
-    local admission = admission_of(person)
-    local free = free_for_queue()
-    local quantity = needed(tonumber(admission.quantity), admission.up_to ~= '0', free)
-    local leaves = wants_too_much(quantity, free)
-    if quantity > free and not leaves then
-      break
-    end
-    add('moves', 1)
-    if leaves then
-      entries[#entries + 1] = dismiss(writer, person, admission)
-    else
-      redis.call('ZREM', QUEUE, person)
-      admission.quantity = quantity
-      entries[#entries + 1] = admit(writer, person, admission)
+  for _, item in ipairs(items()) do
+    while #entries < limit and field('state') == 'OPEN' and free_for_queue(item) > 0 do
+      local person = queue_head(item, 1)[1]
+      if not person or (#entries == 0 and is_outdated(field('run'))) then
+        break
+      end
+      local admission = admission_of(person, item)
+      local free = free_for_queue(item)
+      local quantity = needed(tonumber(admission.quantity), admission.up_to ~= '0', free)
+      local leaves = wants_too_much(item, quantity, free)
+      if quantity > free and not leaves then
+        break
+      end
+      add('moves', 1)
+      if leaves then
+        entries[#entries + 1] = dismiss(writer, person, admission)
+      else
+        dequeue(person, item)
+        admission.quantity = quantity
+        admit(person, { admission })
+        entries[#entries + 1] = append(writer, person, { admission })
+      end
     end
   end
   return entries
+end
+
+-- Takes over the items that the pool has in PostgreSQL, from ARGV[from] on, with four arguments each. After an
+-- item has shrunk, `free` is negative until Redis has ended the admissions that PostgreSQL has released or refused.
+local function follow_items(from)
+  for i = from, #ARGV, 4 do
+    local item, quantity, per_person, stays_open = tonumber(ARGV[i]), ARGV[i + 1], ARGV[i + 2], ARGV[i + 3] == '1'
+    if not field(of(item, 'open')) then
+      table.insert(items(), item)
+      table.sort(items())
+      set('items', cjson.encode(items()))
+      set(of(item, 'perPerson'), per_person)
+      set(of(item, 'open'), '1')
+    end
+    local more = quantity - number(of(item, 'quantity'))
+    add(of(item, 'quantity'), more)
+    add(of(item, 'free'), more)
+    if not (stays_open and is_open(item)) then
+      close(item)
+    end
+  end
+end
+
+-- Sets the pool's state, and returns the entries that follow from it.
+local function follow_state(state, writer, limit)
+  set('state', state)
+  if state ~= 'CLOSED' then
+    return serve_queues(writer, limit)
+  end
+  redis.call('DEL', ROOM)
+  return { append_entry(writer, { 'kind', 'CLOSED', 'epoch', field('epoch') }) }
 end

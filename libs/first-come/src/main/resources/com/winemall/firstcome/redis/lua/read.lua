@@ -1,18 +1,18 @@
 -- Returns the state of the pool for RedisPool.java, also whether there was a restart or a failover since the
 -- pool was built.
-local look = redis.call('HMGET', POOL, 'state', 'epoch', 'quantity', 'free', 'held', 'sold',
-    'withdrawn', 'unwritten', 'since', 'run', 'moves', 'movesTold')
-local run, moves, moves_told = look[10], look[11], look[12]
-if not look[1] then
+local state = field('state')
+if not state then
   return {}
 end
-look[10] = tostring(redis.call('ZCARD', QUEUE))
-look[11] = tostring(redis.call('XLEN', ENTRIES))
-look[12] = is_outdated(run) and '0' or '1'
-look[13] = string.format('%.0f', now)
-look[14] = tostring(redis.call('HLEN', SECONDS))
-look[15] = moves ~= moves_told and '1' or '0'
-look[16] = field('closes') or ''
+local counts = {}
+for i, item in ipairs(items()) do
+  counts[i] = { item, is_open(item) and 1 or 0, queue_length(item) }
+  for _, name in ipairs({ 'quantity', 'free', 'held', 'sold', 'withdrawn', 'unwritten' }) do
+    table.insert(counts[i], number(of(item, name)))
+  end
+end
 local next_lot = first_lot()
-look[17] = look[1] == 'OPEN' and (next_lot and next_lot.opens <= now or is_queue_over(now)) and '1' or '0'
-return look
+local is_draw_due = state == 'OPEN' and (next_lot and next_lot.opens <= now or item_with_queue_over(now))
+return { state, field('epoch'), counts, redis.call('XLEN', ENTRIES), is_outdated(field('run')) and 0 or 1,
+  state == 'REBUILDING' and now - number('since') or 0, redis.call('HLEN', SECONDS),
+  field('moves') ~= field('movesTold') and 1 or 0, field('closes') or '', is_draw_due and 1 or 0 }

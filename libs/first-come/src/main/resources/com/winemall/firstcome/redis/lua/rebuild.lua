@@ -9,6 +9,5 @@ for _, name in ipairs(redis.call('HKEYS', SECONDS)) do
 end
 redis.call('XGROUP', 'CREATE', ENTRIES, GROUP, '0', 'MKSTREAM')
 redis.call('HSET', POOL, 'state', 'REBUILDING', 'since', string.format('%.0f', now),
-    'run', current_run(), 'held', 0, 'sold', 0,
-    'unwritten', 0, 'nextDue', next_due, 'lastTurn', last_turn, unpack(ARGV))
+    'run', current_run(), 'nextDue', next_due, 'lastTurn', last_turn, unpack(ARGV))
 return {}

@@ -1,7 +1,9 @@
--- Restores admissions from PostgreSQL, in the order of their tickets, with eleven arguments each.
-for i = 1, #ARGV, 11 do
-  local person, quantity, previous = ARGV[i], tonumber(ARGV[i + 4]), admission_of(ARGV[i])
-  local admission = { state = ARGV[i + 1], ticket = ARGV[i + 2], number = ARGV[i + 3],
+-- Restores admissions from PostgreSQL, in the order of their tickets, with twelve arguments each. `free` is
+-- negative until finish.lua adds the quantities.
+for i = 1, #ARGV, 12 do
+  local item = tonumber(ARGV[i + 11])
+  local person, quantity, previous = ARGV[i], tonumber(ARGV[i + 4]), admission_of(ARGV[i], item)
+  local admission = { item = item, state = ARGV[i + 1], ticket = ARGV[i + 2], number = ARGV[i + 3],
     quantity = quantity, sold = 0, arrived = ARGV[i + 5], admitted = ARGV[i + 6],
     reference = ARGV[i + 7], bought = '', request = ARGV[i + 8], up_to = ARGV[i + 9] }
   local given_back = tonumber(ARGV[i + 10])
@@ -11,15 +13,19 @@ for i = 1, #ARGV, 11 do
   end
   save(person, admission)
   if admission.state == 'W' then
-    redis.call('ZADD', QUEUE, admission.ticket, person)
+    enqueue(person, admission)
   else
     save_answer(person, admission)
-    add(admission.state == 'S' and 'sold' or 'held', quantity - given_back)
-    add('free', given_back - quantity)
+    add(of(item, admission.state == 'S' and 'sold' or 'held'), quantity - given_back)
+    add(of(item, 'free'), given_back - quantity)
+    if admission.admitted == admission.arrived then
+      set(of(item, 'takenAt'), admission.admitted)
+    end
     if given_back > 0 then
       redis.call('HSET', ENDED, admission.ticket .. '|back', given_back)
     end
-    if math.floor(admission.admitted / 1000000) == tonumber(second) then
+    if math.floor(admission.admitted / 1000000) == tonumber(second) and field('recounted') ~= admission.number then
+      set('recounted', admission.number)
       count('admitted')
     end
     if admission.state == 'S' then

@@ -5,6 +5,13 @@ for i = 1, #ARGV, 2 do
   if ARGV[i] == 'UNDRAWN' then
     save_lot(arrival)
   end
-  limit_queue(arrival)
+  for _, line in ipairs(arrival.lines) do
+    -- The limited queue of this item may be over while the person still waits for another one.
+    local admission = line.queue_units and admission_of(arrival.person, line.item)
+    if not (admission and admission.state == 'W' and admission.arrived == arrival.draw_at) then
+      line.queue_units = nil
+    end
+    limit_queue(line)
+  end
 end
 return {}

@@ -8,19 +8,32 @@ local person, lot = ARGV[1], ARGV[2]
 if state ~= 'CLOSED' and redis.call('ZSCORE', LOTS, lot) then
   return { 'IN_LOTTERY' }
 end
-local admission = admission_of(person)
-if not admission then
-  local slot = slot_of(person)
-  return slot and { queued(slot, now) } or { 'NOT_ENTERED' }
+
+-- An unpaid admission is shown before a sold one, and a later one before an earlier one.
+local function rank(admission)
+  return admission.number + (admission.state == 'H' and TICKETS_MAX or 0)
 end
-if admission.state == 'W' or admission.state == 'w' then
-  local rank = redis.call('ZRANK', QUEUE, person)
-  if not rank then
-    return { admission.sold == '0' and 'NOT_ENTERED' or 'OLDER' }
+
+local admissions, shown, has_bought = admissions_of(person), nil, false
+for _, it in ipairs(admissions) do
+  if it.state == 'h' or (it.state == 'w' and waits(it)) then
+    return { 'UNWRITTEN' }
   end
-  return { admission.state == 'W' and 'WAITING' or 'UNWRITTEN', rank + 1 }
+  if it.number ~= '0' and it.quantity ~= '0' and (not shown or rank(it) > rank(shown)) then
+    shown = it
+  end
+  has_bought = has_bought or it.sold ~= '0'
 end
-if admission.quantity == '0' then
+local queues = positions(admissions)
+if shown then
+  -- With several items, later tickets may have replaced a part of what was admitted together.
+  return { #items() == 1 and 'SAME' or 'PART', queues, pack(shown) }
+end
+if queues ~= '' then
+  return { 'WAITING', queues }
+end
+if has_bought then
   return { 'OLDER' }
 end
-return { admission.state == 'h' and 'UNWRITTEN' or 'SAME', pack(admission) }
+local slot = slot_of(person)
+return slot and { queued(slot, now) } or { 'NOT_ENTERED' }

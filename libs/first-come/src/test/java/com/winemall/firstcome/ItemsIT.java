@@ -1,0 +1,239 @@
+package com.winemall.firstcome;
+
+import static com.winemall.firstcome.TestPools.TIMEOUT;
+import static com.winemall.firstcome.TestPools.crowd;
+import static com.winemall.firstcome.TestPools.decide;
+import static com.winemall.firstcome.TestPools.people;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.AdmissionResult.Admitted;
+import com.winemall.firstcome.pool.AdmissionResult.BelowMinimum;
+import com.winemall.firstcome.pool.AdmissionResult.SoldOut;
+import com.winemall.firstcome.pool.AdmissionResult.Waiting;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.LeaveResult;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.admission.EntryWriter;
+import com.winemall.firstcome.redis.PoolKeys;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.PoolReconciler;
+import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.test.ServiceTest;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Pools with several items.
+@ServiceTest
+@Tag("slow")
+class ItemsIT {
+
+    private static final boolean ALL = false;
+    private static final boolean WHAT_IS_LEFT = true;
+
+    @Autowired private AdmissionService service;
+    @Autowired private Admissions admissions;
+    @Autowired private Pools pools;
+    @Autowired private PoolAudits audits;
+    @Autowired private PoolScripts scripts;
+    @Autowired private PoolReconciler reconciler;
+    @Autowired private EntryWriter writer;
+    @Autowired private Statistics statistics;
+    @Autowired private TestShop.Owner owner;
+    @Autowired private TransactionOperations transaction;
+    @Autowired private JdbcClient jdbc;
+    @Autowired private StringRedisTemplate redis;
+
+    private final UUID pool = UUID.randomUUID();
+    private final List<UUID> items = new ArrayList<>();
+    private Instant opensAt = Instant.now().minusSeconds(60);
+    private List<Wave> waves = List.of();
+    private int minimum;
+
+    @Test
+    void a_crowd_gets_all_lines_under_one_number_or_nothing() {
+        open(30, 20, 30);
+
+        var results = crowd(people(100), _ -> enter(click(ALL, 1, 2, 1)));
+
+        assertThat(results).filteredOn(SoldOut.class::isInstance).hasSize(90);
+        assertThat(admissions.admitted(pool, 9, 1)).extracting(Admission::number).containsExactly(10L, 10L, 10L);
+        assertFree(20, 0, 20);
+    }
+
+    @Test
+    void a_click_keeps_its_units_and_its_queues_through_a_rebuild_and_each_queue_is_served_alone() {
+        open(5, 1, 2, 2);
+        var first = (Admitted) enter(click(ALL, 0, 0, 2, 2));
+        var click = click(WHAT_IS_LEFT, 2, 2, 2, 2);
+        var second = (Admitted) enter(click);
+        assertThat(second.lines()).extracting(Admission::quantity).containsExactly(2, 1);
+        assertThat(second.positions()).isEqualTo(Map.of(2, 1L, 3, 1L));
+
+        loseRedis();
+
+        var again = new Admitted(second.lines(), second.positions(), true);
+        assertThat(enter(click)).isEqualTo(again);
+        assertThat(service.status(pool, click.person())).isEqualTo(again);
+        assertThat(service.leave(pool, click.person(), 3)).isEqualTo(LeaveResult.LEFT);
+        transaction.executeWithoutResult(_ -> admissions.release(List.of(first.admission().reference()), "timedOut"));
+        assertFree(3, 0, 0, 2);
+        var served = (Admitted) service.status(pool, click.person());
+        assertThat(served.lines()).extracting(Admission::item).containsExactly(2);
+        assertThat(served.admission().reference()).isNotEqualTo(click.reference());
+        assertThat(((Admitted) enter(click)).lines()).isEqualTo(second.lines());
+        assertThat(statistics.of(pool).totals()).containsEntry("timedOut", 1L);
+
+        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(click.reference(), Map.of(pool, 2, items.get(1), 0))));
+        assertFree(3, 1, 0, 2);
+    }
+
+    @Test
+    void the_database_refuses_all_lines_if_one_item_has_shrunk_meanwhile() {
+        open(2, 2);
+        var click = click(ALL, 2, 2);
+        var entries = scripts.enter(pool, List.of(click), null, UUID::toString, () -> "").entries();
+        transaction.executeWithoutResult(_ -> assertThat(pools.shrink(items.get(1), 1)).isTrue());
+
+        assertThat(entries).hasSize(1);
+        assertThat(writer.write(entries).values()).containsExactly("SOLD_OUT", "SOLD_OUT");
+
+        assertFree(2, 1);
+        assertThat(enter(click)).isEqualTo(new SoldOut());
+    }
+
+    @Test
+    void a_click_that_is_stored_twice_counts_once() {
+        open(2, 2, 0);
+        var click = click(WHAT_IS_LEFT, 2, 1, 1);
+        var entry = scripts.enter(pool, List.of(click), null, UUID::toString, () -> "").entries().getFirst();
+
+        assertThat(writer.write(List.of(entry, entry))).isEmpty();
+        assertThat(writer.write(List.of(entry))).isEmpty();
+
+        assertFree(0, 1, 0);
+        assertThat(((Admitted) enter(click)).positions()).isEqualTo(Map.of(2, 1L));
+    }
+
+    @Test
+    void an_item_closes_alone_and_the_last_one_closes_the_pool() {
+        open(1, 3);
+        var winner = (Admitted) enter(click(ALL, 1, 1));
+        var waiter = click(ALL, 1, 0);
+        assertThat(enter(waiter)).isEqualTo(new Waiting(1, false));
+
+        pools.close(pool);
+        awaitSettled(pool);
+        assertThat(owner.unserved).contains(waiter.person());
+        assertThat(enter(waiter)).isEqualTo(new SoldOut());
+        loseRedis();
+        transaction.executeWithoutResult(_ -> admissions.release(List.of(winner.admission().reference()), "cancelled"));
+        assertFree(0, 3);
+        var later = (Admitted) enter(click(WHAT_IS_LEFT, 1, 1));
+        assertThat(later.lines()).extracting(Admission::item).containsExactly(1);
+        assertThat(later.positions()).isEmpty();
+
+        pools.close(items.get(1));
+        awaitSettled(items.get(1));
+        open(4);
+        awaitSettled(items.get(2));
+        assertThat(enter(click(ALL, 0, 0, 1))).isEqualTo(new AdmissionResult.Closed());
+        assertFree(0, 0, 0);
+    }
+
+    @Test
+    void the_minimum_yields_to_a_fresh_shortfall_and_to_what_is_left_but_not_to_an_old_one() {
+        minimum = 3;
+        open(6, 3);
+        assertThat(enter(click(WHAT_IS_LEFT, 1, 1))).isEqualTo(new BelowMinimum(3));
+        assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Admitted.class);
+        assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isInstanceOf(Admitted.class);
+
+        redis.opsForHash().increment(PoolKeys.of(pool.toString(), "pool"), "takenAt:1", -60_000_000);
+
+        assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isEqualTo(new BelowMinimum(3));
+        assertThat(enter(click(ALL, 3, 0))).isInstanceOf(Admitted.class);
+        assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(2));
+        assertThat(enter(click(ALL, 2, 0))).isInstanceOf(Admitted.class);
+    }
+
+    @Test
+    void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave() {
+        opensAt = Instant.now().plusSeconds(3);
+        var nextWave = opensAt.plusSeconds(3_600);
+        waves = List.of(new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 3))), new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 4))));
+        open(5, 5);
+        var clicks = Stream.generate(() -> click(WHAT_IS_LEFT, 1, 1)).limit(3).toList();
+        service.attempt(pool, clicks);
+
+        loseRedis();
+        assertFree(3, 4);
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).entries() == 0);
+        loseRedis();
+
+        assertThat(Admission.byReference(admissions.admitted(pool, 0, 9))).extracting(List::size).containsExactly(2, 1);
+        assertThat(clicks.stream().map(it -> service.status(pool, it.person()))).contains(new Waiting(Map.of(0, 1L, 1, 2L), true));
+        assertFree(3, 4);
+    }
+
+    private void open(int... quantities) {
+        for (int quantity : quantities) {
+            items.add(items.isEmpty() ? pool : UUID.randomUUID());
+            pools.open(new PoolTerms(pool, items.getLast(), items.size() - 1, quantity, 3, true, 0, opensAt, null));
+        }
+        awaitItems();
+    }
+
+    private void loseRedis() {
+        scripts.delete(pool);
+        reconciler.rebuild(pool, false);
+        awaitItems();
+    }
+
+    private void awaitItems() {
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).items().size() == items.size());
+    }
+
+    private Arrival click(boolean acceptsFewer, int... units) {
+        var lines = IntStream.range(0, units.length).mapToObj(i -> new Arrival.Line(i, units[i], 1, waves.isEmpty() ? null : waves.get(i))).toList();
+        return new Arrival(UUID.randomUUID(), UUID.randomUUID(), "key", lines, minimum, acceptsFewer, null, null, Duration.ofMinutes(1));
+    }
+
+    private AdmissionResult enter(Arrival click) {
+        return decide(service, pool, click);
+    }
+
+    private void awaitSettled(UUID item) {
+        await().atMost(TIMEOUT).until(() -> pools.find(item).orElseThrow().state() == PoolState.SETTLED);
+        assertThat(jdbc.sql("select count(*) from settled where pool_id = ?").param(item).query(Long.class).single()).isOne();
+    }
+
+    private void assertFree(long... units) {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            for (int i = 0; i < units.length; i++) {
+                var audit = audits.audit(items.get(i)).orElseThrow();
+                assertThat(List.of(audit.redis().free(), audit.database().free(), audit.drift())).containsExactly(units[i], units[i], 0L);
+            }
+        });
+    }
+}

@@ -1,0 +1,246 @@
+package com.winemall.firstcome;
+
+import com.winemall.firstcome.pool.AdmissionState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// One item of a [ModelPool].
+final class ModelItem {
+
+    final int position;
+    final int perPerson;
+    private final boolean hasQueue;
+    private final Map<UUID, Stand> stands = new HashMap<>();
+    private final List<UUID> line = new ArrayList<>();
+    private final Map<Long, AdmissionState> ended = new HashMap<>();
+    private final Map<Long, Ticket> unwritten = new LinkedHashMap<>();
+
+    /// The quantity of each request that was admitted, by person and request key.
+    private final Map<String, Asked> answered = new HashMap<>();
+
+    private final Map<Long, Integer> givenBack = new HashMap<>();
+
+    String state = "OPEN";
+    long quantity;
+    long free;
+    long held;
+    long sold;
+    long withdrawn;
+    private final AtomicLong tickets;
+
+    ModelItem(int position, long quantity, int perPerson, boolean hasQueue, AtomicLong tickets) {
+        this.position = position;
+        this.tickets = tickets;
+        this.quantity = quantity;
+        this.free = quantity;
+        this.perPerson = perPerson;
+        this.hasQueue = hasQueue;
+    }
+
+    long waiting() {
+        return line.size();
+    }
+
+    boolean isUnwritten(UUID person) {
+        var live = standOf(person).live;
+        return live != null && unwritten.containsKey(live.number);
+    }
+
+    @Nullable Asked answer(UUID person, String request) {
+        return answered.get(person + request);
+    }
+
+    @Nullable Asked waitsFor(UUID person, String request) {
+        return waits(person) && !request.isEmpty() && request.equals(live(person).request) ? live(person).asked : null;
+    }
+
+    boolean hasEnough(UUID person, int wanted) {
+        var stand = standOf(person);
+        return stand.live == null ? stand.bought > 0 && stand.bought + wanted > perPerson : stand.live.admitted;
+    }
+
+    boolean fits(Asked asked) {
+        return free >= asked.least() && line.isEmpty();
+    }
+
+    boolean letsWait(Asked asked) {
+        return hasQueue && !state.equals("CLOSED") && !isTooMuch(asked.least());
+    }
+
+    int positionOf(UUID person) {
+        return line.indexOf(person) + 1;
+    }
+
+    String enter(UUID person, String request, Asked asked) {
+        var ticket = new Ticket(tickets.incrementAndGet(), asked, request);
+        standOf(person).live = ticket;
+        if (fits(asked)) {
+            admit(person, ticket);
+            return "ADMITTED " + ticket.number;
+        }
+        line.add(person);
+        unwritten.put(ticket.number, ticket);
+        return "JOINED " + line.size();
+    }
+
+    private Stand standOf(UUID person) {
+        return stands.computeIfAbsent(person, _ -> new Stand());
+    }
+
+    /// @return the tickets that were admitted or left the queue
+    List<Long> leave(UUID person) {
+        line.remove(person);
+        forget(person);
+        return serve();
+    }
+
+    boolean waits(UUID person) {
+        return line.contains(person);
+    }
+
+    List<Long> end(UUID person, long number, int units, int back, AdmissionState what) {
+        var before = ended.get(number);
+        if (before == AdmissionState.RELEASED) {
+            return List.of();
+        }
+        takeBack(Math.max(0, back - givenBack.getOrDefault(number, 0)), before);
+        int kept = units - givenBack.merge(number, back, Math::max);
+        if (what == AdmissionState.ADMITTED || what == before) {
+            return serve();
+        }
+        ended.put(number, what);
+        var stand = stands.get(person);
+        if (what == AdmissionState.SOLD) {
+            held -= kept;
+            sold += kept;
+            if (stand != null && stand.live != null && stand.live.number == number) {
+                stand.bought += units;
+                stand.live = null;
+            }
+            return serve();
+        }
+        takeBack(kept, before);
+        if (before == AdmissionState.SOLD && stand != null) {
+            stand.bought -= units;
+        } else if (stand != null && stand.live != null && stand.live.number == number) {
+            forget(person);
+        }
+        return serve();
+    }
+
+    private void takeBack(int units, @Nullable AdmissionState before) {
+        if (before == AdmissionState.SOLD) {
+            sold -= units;
+        } else {
+            held -= units;
+        }
+        if (state.equals("CLOSED")) {
+            withdrawn += units;
+        } else {
+            free += units;
+        }
+    }
+
+    List<Long> follow(String newState, long newQuantity) {
+        if (state.equals("CLOSED")) {
+            return List.of();
+        }
+        free += newQuantity - quantity;
+        quantity = newQuantity;
+        state = newState;
+        if (state.equals("CLOSED")) {
+            withdrawn += free;
+            free = 0;
+            line.clear();
+            return List.of();
+        }
+        return serve();
+    }
+
+    void written(long number) {
+        unwritten.remove(number);
+    }
+
+    private List<Long> serve() {
+        List<Long> served = new ArrayList<>();
+        while (state.equals("OPEN") && !line.isEmpty()) {
+            var person = line.getFirst();
+            var ticket = live(person);
+            if (ticket.asked.least() > free && !isTooMuch(ticket.asked.least())) {
+                break;
+            }
+            line.removeFirst();
+            if (ticket.asked.least() <= free) {
+                admit(person, ticket);
+            } else {
+                forget(person);
+            }
+            served.add(ticket.number);
+        }
+        return served;
+    }
+
+    /// Whether more is wanted than there could be, even if all held units were released.
+    private boolean isTooMuch(int wanted) {
+        return free > 0 && wanted > free + held;
+    }
+
+    private Ticket live(UUID person) {
+        var stand = stands.get(person);
+        if (stand == null || stand.live == null) {
+            throw new IllegalStateException("waiting without a ticket");
+        }
+        return stand.live;
+    }
+
+    private void admit(UUID person, Ticket ticket) {
+        if (!ticket.request.isEmpty()) {
+            answered.put(person + ticket.request, ticket.asked);
+        }
+        ticket.admitted = true;
+        ticket.quantity = (int) Math.min(ticket.quantity, free);
+        free -= ticket.quantity;
+        held += ticket.quantity;
+        unwritten.put(ticket.number, ticket);
+    }
+
+    private void forget(UUID person) {
+        var stand = stands.get(person);
+        if (stand != null) {
+            stand.live = null;
+        }
+    }
+
+    record Asked(int units, boolean acceptsFewer) {
+
+        int least() {
+            return acceptsFewer ? 1 : units;
+        }
+    }
+
+    private static final class Stand {
+        private @Nullable Ticket live;
+        private int bought;
+    }
+
+    private static final class Ticket {
+        private final long number;
+        private final Asked asked;
+        private int quantity;
+        private final String request;
+        private boolean admitted;
+
+        private Ticket(long number, Asked asked, String request) {
+            this.number = number;
+            this.asked = asked;
+            this.quantity = asked.units();
+            this.request = request;
+        }
+    }
+}
