@@ -2157,7 +2157,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Plan a release or an allocation
+      summary: "Plan a release, an allocation or a ballot"
       tags:
       - Event
   /api/events/receipt-keys:
@@ -2609,6 +2609,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       responses:
         "200":
           content:
@@ -2817,6 +2823,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
       responses:
         "204":
           description: No Content
@@ -2846,6 +2858,53 @@ paths:
       summary: Get the customer's entry in a sale event
       tags:
       - Entry
+  /api/events/{id}/exclusions/{customerId}:
+    delete:
+      operationId: eventReadmit
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: path
+        name: customerId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Take the exclusion of an entry back
+      tags:
+      - Event
+    put:
+      operationId: eventExclude
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: path
+        name: customerId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Exclude an entry from a ballot
+      tags:
+      - Event
   /api/events/{id}/holders:
     get:
       operationId: eventReportHolders
@@ -2853,6 +2912,12 @@ paths:
       - in: path
         name: id
         required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: productId
+        required: false
         schema:
           type: string
           format: uuid

@@ -262,6 +262,10 @@ export interface paths {
         get: operations["entryMine"];
         delete: operations["entryLeave"];
     };
+    "/api/events/{id}/exclusions/{customerId}": {
+        put: operations["eventExclude"];
+        delete: operations["eventReadmit"];
+    };
     "/api/events/{id}/holders": {
         get: operations["eventReportHolders"];
     };
@@ -5279,6 +5283,9 @@ export interface operations {
     };
     eventReportAudit: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
             };
@@ -5415,8 +5422,37 @@ export interface operations {
     };
     entryLeave: {
         parameters: {
+            query?: {
+                productId?: string;
+            };
             path: {
                 id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventExclude: {
+        parameters: {
+            path: {
+                id: string;
+                customerId: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReadmit: {
+        parameters: {
+            path: {
+                id: string;
+                customerId: string;
             };
         };
         responses: {
@@ -5428,6 +5464,7 @@ export interface operations {
     eventReportHolders: {
         parameters: {
             query?: {
+                productId?: string;
                 page?: number;
                 size?: number;
                 after?: string | null;
