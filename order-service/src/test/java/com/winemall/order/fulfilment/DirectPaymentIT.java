@@ -192,7 +192,7 @@ class DirectPaymentIT {
     }
 
     @Test
-    void orders_of_a_sale_count_towards_the_limit_of_unpaid_bottles(
+    void orders_of_a_sale_count_towards_the_limit_of_unpaid_bottles_unless_they_are_won(
             @Autowired OrderLimits orderLimits, @Autowired Orders orders) {
         var first = shop.accepted();
         var second = shop.accepted();
@@ -207,8 +207,10 @@ class DirectPaymentIT {
         try {
             assertThat(orderLimits.refuseDirectPayment(orders.find(second).orElseThrow()))
                     .containsInstanceOf(Outcome.TooManyUnpaid.class);
+            jdbc.sql("update customer_order set origin = 'BALLOT' where id = ?").param(second.value()).update();
+            assertThat(orderLimits.refuseDirectPayment(orders.find(second).orElseThrow())).isEmpty();
         } finally {
-            jdbc.sql("update customer_order set sale_id = null where sale_id = ?")
+            jdbc.sql("update customer_order set sale_id = null, origin = 'CHECKOUT' where sale_id = ?")
                     .param(sale)
                     .update();
         }

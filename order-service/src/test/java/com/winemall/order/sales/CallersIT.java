@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import com.winemall.contracts.ProductId;
 import tools.jackson.databind.JsonNode;
 
 /// What staff read and do when a customer calls.
@@ -162,6 +163,27 @@ class CallersIT {
                 .hasToString("{\"quantity\":1,\"declined\":true,\"removed\":false}");
         assertThat(support.get(of(lee, "/events")).values("eventId"))
                 .doesNotContain(allocation.toString());
+    }
+
+    @Test
+    void a_ballot_of_two_wines_is_listed_once_with_what_became_of_the_lot() {
+        var second = new ProductId(UUID.randomUUID());
+        merchant.warehouse.has(second, 2);
+        var ballot = merchant.created(plan().ballot(false));
+        var items =
+                """
+                {"items":[{"productId":"%s","quantity":1},{"productId":"%s","quantity":2}]}
+                """;
+        merchant.change(ballot, items.formatted(merchant.wine, second)).expect(200);
+        merchant.command(ballot, "open").expect(200);
+        await().until(() -> enter(ballot, kim).status() == 202);
+        enter(ballot, lee).expect(202);
+
+        shop.as(lee.id()).delete("/api/events/" + ballot + "/entries/me").expect(204);
+
+        assertThat(part(kim, ballot).path("quantity").asInt()).isEqualTo(3);
+        assertThat(attempt(kim, ballot)).isEqualTo("LOT_ENTERED 0");
+        assertThat(attempt(lee, ballot)).isEqualTo("LOT_WITHDRAWN 0");
     }
 
     private Answer enter(SaleId release, Member customer) {

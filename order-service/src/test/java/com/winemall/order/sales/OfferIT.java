@@ -59,6 +59,9 @@ class OfferIT {
         try (var notices = TestTopic.open(Topics.ORDER_QUEUES)) {
             var event = merchant.opened(offerOf(red, white, sweet));
             var order = shop.pay(ordered(event, shop.customer, red, white, sweet));
+            var report = shop.admin.get("/api/reports/sales?eventId=" + event).expect(200);
+            assertThat(report.at("/wines").findValuesAsString("productId"))
+                    .containsExactlyInAnyOrder(red.toString(), white.toString(), sweet.toString());
             var ofRed = ordered(event, shop.newCustomer(), red);
             var wish = "/api/events/" + event + "/wishes/me";
             shop.customer.put(wish + "?productId=" + white, "{\"quantity\":3}").expect(200);

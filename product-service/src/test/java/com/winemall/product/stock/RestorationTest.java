@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import java.util.Map;
+import com.winemall.contracts.SaleId;
 import org.junit.jupiter.api.Test;
 
 /// The stock of a paid order is restored. The wine had three bottles.
@@ -43,6 +44,24 @@ class RestorationTest {
         handle(Asked.takeBack(ORDER, TWO));
 
         assertStock(3);
+    }
+
+    @Test
+    void each_line_of_an_offer_is_restored_from_the_allotment_of_its_item() {
+        var second = new ProductId(new UUID(0, 2));
+        var items = Map.of(WINE.value(), new SaleId(new UUID(5, 1)), second.value(), new SaleId(new UUID(5, 2)));
+        stocks.put(second, 3);
+        stocks.inOneTransaction(
+                NOON,
+                batch -> {
+                    items.forEach((wine, item) -> batch.handle(Asked.allot(item, new ProductId(wine), 3, null, 1)));
+                    return List.of();
+                });
+        var lines = List.of(new ReducedLine(WINE, 2, 0), new ReducedLine(second, 1, 0));
+
+        var outcome = restore(new RestoreStock(ORDER, new CustomerId(new UUID(2, 1)), items, lines, Set.of()));
+
+        assertThat(outcome.sold()).containsExactly(TWO, new OrderLine(second, 1));
     }
 
     @Test
@@ -87,13 +106,16 @@ class RestorationTest {
     }
 
     private RestoreStock.Outcome restore(int quantity, OrderId... displaced) {
-        var command =
+        return restore(
                 new RestoreStock(
                         ORDER,
                         new CustomerId(new UUID(2, 1)),
                         Map.of(),
                         List.of(new ReducedLine(WINE, quantity, 0)),
-                        Set.of(displaced));
+                        Set.of(displaced)));
+    }
+
+    private RestoreStock.Outcome restore(RestoreStock command) {
         var outcome = new AtomicReference<RestoreStock.Outcome>();
         stocks.inOneTransaction(
                 NOON,

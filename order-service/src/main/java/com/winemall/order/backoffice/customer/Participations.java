@@ -148,7 +148,7 @@ class Participations {
                                (select count(*)::integer + 1
                                 from place ahead
                                 where ahead.pool_id = place.pool_id and ahead.ticket < place.ticket
-                                  and ahead.admitted_at is null
+                                  and ahead.item = place.item and ahead.admitted_at is null
                                   and (ahead.state = 'WAITING' or ahead.ended_at >= place.ended_at)
                                ) as position,
                                null::timestamptz as last_sold_at

@@ -74,7 +74,7 @@ class AllocationInvariants {
                 select sale_order.id, sale_order.id || ' of ' || sale_id || ' is not in the log'
                 from sale_order join sale on sale.id = sale_id
                 where kind = 'ALLOCATION'
-                  and (:all or sale_id = any(:ids::uuid[])
+                  and (:all or sale_order.offer_id = any(:ids::uuid[])
                                or sale_order.id = any(:ids::uuid[]))
                   and not exists (select from allocation_log
                                   where order_id = sale_order.id and allocation_id = sale_id

@@ -43,7 +43,7 @@ class BallotInvariants {
                 select ordered.id, ordered.id || ' has ' || ordered.quantity || ' of ' || sale.id || ' without a lot for them'
                 from sale join sale_order ordered on ordered.sale_id = sale.id
                 where kind = 'BALLOT' and not is_ended
-                  and (:all or sale.offer_id = any(:ids::uuid[]) or ordered.id = any(:ids::uuid[]))
+                  and (:all or ordered.offer_id = any(:ids::uuid[]) or ordered.id = any(:ids::uuid[]))
                   and not exists (select from ballot_lot lot
                                   where lot.offer_id = sale.offer_id and lot.customer_id = ordered.customer_id
                                     and lot.sale_id = sale.id and order_id = ordered.id

@@ -108,7 +108,7 @@ class SaleInvariants {
                 full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units, sale_id
                            from sale_order
                            where sale_id in (select id from sale where kind = 'RELEASE')
-                             and (:all or sale_id = any(array(select id from sale where offer_id = any(:ids::uuid[])))
+                             and (:all or offer_id = any(:ids::uuid[])
                                        or id = any(:ids::uuid[]))) as ordered
                     on ordered.id = place.reference and ordered.sale_id = place.item_id
                 where not coalesce(
