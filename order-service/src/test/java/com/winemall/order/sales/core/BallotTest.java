@@ -1,0 +1,465 @@
+package com.winemall.order.sales.core;
+
+import static com.winemall.order.sales.core.StoredSale.END;
+import static com.winemall.order.sales.core.StoredSale.ID;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
+import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.TITLE;
+import static com.winemall.order.sales.core.StoredSale.WINE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.order.sales.core.Ballot.Step;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.order.orders.core.ClosedDays;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// The people are numbered by their places in the draw of the first wine, from 0.
+class BallotTest {
+
+    private static final Instant ENTRIES_END = NOON.plusSeconds(100);
+    private static final Instant CLOSING = NOON.plusSeconds(200);
+    private static final Instant DRAW = NOON.plusSeconds(300);
+    private static final Beacon.Value ROUND = new Beacon.Value(7, "ab", "51");
+
+    private final StoredSale records = StoredSale.planned(SaleKind.RELEASE);
+    private final StoredBallot tables = records.ballot();
+    private final List<Order> orders = new ArrayList<>();
+    private final List<QueueEvent> notices = new ArrayList<>();
+    private final List<CustomerId> people =
+            IntStream.range(0, 6)
+                    .mapToObj(i -> new CustomerId(new UUID(3, i)))
+                    .sorted(Comparator.comparing(it -> Lottery.hash(tables.lottery().secret() + ":ab:" + WINE + ":" + Lottery.hash(ID + ":" + it))))
+                    .toList();
+
+    private Offer offer;
+    private Integer winsMax;
+    private Beacon.Round beacon = new Beacon.Round("c4", "key", "test", 0, 3, 7);
+
+    @Test
+    void lots_win_in_the_order_of_their_places_what_they_accept() {
+        open(4);
+        enter(0, false, 2);
+        enter(1, false, 3);
+        enter(2, false, 1);
+        enter(3, true, 3);
+        enter(4, true, 1);
+
+        runTo(Step.SERVING);
+
+        assertThat(ordered()).containsExactly("0:[2]", "2:[1]", "3:[1]");
+        assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5);
+        assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(2, 0, 1, 1, 0);
+        assertThat(notices).extracting(QueueEvent::customerId).containsExactlyInAnyOrder(people.get(1), people.get(4));
+        assertThat(orders).extracting(Order::origin).containsOnly(OrderOrigin.BALLOT);
+    }
+
+    @Test
+    void both_files_are_chained_and_have_all_that_the_draw_depends_on() {
+        winsMax = 1;
+        open(2);
+        var person = enter(0, true, 3).person();
+        enter(1, true, 1);
+        tables.former.add(people.get(1));
+
+        runTo(Step.ORDERING);
+
+        var start = Lottery.hash(ID.toString());
+        var lottery = tables.lottery();
+        var listHash = Lottery.hash(tables.list.getLast());
+        assertThat(tables.list).containsExactly(
+                json("{'person':'%s','units':[3],'acceptsFewer':true,'state':'ENTERED','previous':'%s'}".formatted(person, start)),
+                json("{'pool':'%s','lots':1,'lotteryHash':'%s','items':[{'productId':'%s','quantity':2}],'winsMax':1,'beacon':{'chainHash':'c4','round':7},'closedAt':'%s','previous':'%s'}"
+                        .formatted(ID, lottery.hash(), WINE, CLOSING, Lottery.hash(tables.list.getFirst()))));
+        assertThat(tables.result).containsExactly(
+                json("{'productId':'%s','place':1,'person':'%s','units':2,'previous':'%s'}".formatted(WINE, person, start)),
+                json("{'pool':'%s','wins':1,'listHash':'%s','lotteryHash':'%s','lotterySecret':'%s','beacon':{'round':7,'randomness':'ab','signature':'51'},'previous':'%s'}"
+                        .formatted(ID, listHash, lottery.hash(), lottery.secret(), Lottery.hash(tables.result.getFirst()))));
+        assertThat(tables.progress().list()).isEqualTo(new Ballot.ClosedList(listHash, CLOSING, 1, List.of(2)));
+        assertThat(tables.lots).hasSize(1);
+    }
+
+    @Test
+    void all_that_a_person_wins_is_one_order_also_without_a_beacon() {
+        beacon = null;
+        open(3, 3, 3);
+        enter(0, false, 1, 0, 2);
+        runTo(Step.SCORING);
+        assertThat(stage()).isEqualTo(BallotStage.DRAWING);
+
+        runTo(Step.SERVING);
+
+        assertThat(ordered()).containsExactly("0:[1, 2]");
+        assertThat(tables.lots).hasSize(2);
+        assertThat(tables.created).isOne();
+        assertThat(tables.list.getLast() + tables.result.getLast()).doesNotContain("beacon", "winsMax");
+    }
+
+    @Test
+    void a_win_counts_towards_the_limit_even_if_it_is_not_paid() {
+        winsMax = 1;
+        open(1, 3);
+        enter(0, false, 1, 1);
+        enter(1, false, 1, 2);
+        enter(2, false, 1, 0);
+        runTo(Step.SERVING);
+        assertThat(ordered()).containsExactly("0:[1]", "1:[2]");
+
+        lapse(1);
+        lapse(0);
+
+        assertThat(ordered()).containsExactly("0:[1]", "1:[2]", "2:[1]");
+    }
+
+    @Test
+    void a_lot_keeps_its_place_until_enough_units_are_back() {
+        open(2);
+        enter(0, false, 1);
+        enter(1, false, 1);
+        enter(2, false, 2);
+        enter(3, false, 2);
+        runTo(Step.SERVING);
+
+        lapse(0);
+        assertThat(orders).hasSize(2);
+        assertThat(tables.progress().unwanted()).containsExactly(1);
+        lapse(1);
+        assertThat(ordered()).containsExactly("0:[1]", "1:[1]", "2:[2]");
+
+        records.at(END);
+        lapse(2);
+        assertThat(orders).hasSize(3);
+        records.hasUndecidedOrders = true;
+        then(LockedOffer::handleDue);
+        assertThat(offer.first().status()).isEqualTo(SaleStatus.SETTLED);
+        records.hasUndecidedOrders = false;
+        runTo(Step.DONE);
+        then(LockedOffer::handleDue);
+        assertThat(offer.first().status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
+    void bottles_lost_after_the_closing_change_the_last_orders_but_not_the_result() {
+        open(6);
+        enter(0, false, 1);
+        enter(1, true, 3);
+        enter(2, false, 2);
+        runTo(Step.LISTED);
+        assertThat(writeOff(3)).isEmpty();
+
+        runTo(Step.SERVING);
+
+        assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(1, 3, 2);
+        assertThat(ordered()).containsExactly("0:[1]", "1:[2]");
+        assertThat(writeOff(1)).contains(new Refusal.LessThanPromised(3));
+        lapse(0);
+        assertThat(writeOff(1)).isEmpty();
+    }
+
+    @Test
+    void what_the_counter_has_sold_goes_to_no_next_lot() {
+        open(3);
+        enter(0, false, 2);
+        enter(1, false, 2);
+        runTo(Step.SERVING);
+
+        then(it -> {
+            it.first().shrinkage = it.first().shrinkage.soldAtCounter(2);
+            it.first().keepOpen();
+        });
+        lapse(0);
+
+        assertThat(offer.first().plan().quantity()).isEqualTo(2);
+        assertThat(orders).hasSize(1);
+    }
+
+    @Test
+    void excluded_entries_and_deleted_accounts_get_no_orders() {
+        open(1);
+        var person = enter(0, false, 1).person();
+        tables.entries.put(person, new BallotEntry(people.getFirst(), person, List.of(1), false, true));
+        enter(1, false, 1);
+        enter(2, false, 1);
+        runTo(Step.LISTED);
+        tables.former.add(people.get(1));
+
+        runTo(Step.SERVING);
+
+        assertThat(tables.list).filteredOn(it -> it.contains("EXCLUDED")).hasSize(1);
+        assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(1, 0);
+        assertThat(ordered()).containsExactly("2:[1]");
+        assertThat(notices).usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
+                .containsExactly(new QueueEvent.BallotLost(ID, people.getFirst(), 0, "Rare", END, true, DRAW, TITLE));
+    }
+
+    @Test
+    void the_others_are_told_after_the_winners_and_one_page_at_a_time() {
+        open(1);
+        IntStream.range(0, 5).forEach(i -> enter(i, false, 2));
+        runTo(Step.TELLING);
+        records.hasUndecidedOrders = true;
+        step();
+        assertThat(notices).isEmpty();
+        records.hasUndecidedOrders = false;
+
+        step();
+        ballot(LockedBallot::handleDue);
+
+        assertThat(notices).hasSize(2);
+    }
+
+    @Test
+    void the_draw_waits_for_its_time_and_for_the_beacon_even_beyond_the_end() {
+        plan(1);
+        assertThat(stage()).isEqualTo(BallotStage.PLANNED);
+        allot();
+        assertThat(stage()).isEqualTo(BallotStage.ENTERING);
+        enter(0, false, 1);
+        assertThat(ballot(it -> it.receive(ROUND)).beacon()).isNull();
+        records.at(ENTRIES_END);
+        assertThat(stage()).isEqualTo(BallotStage.REVIEW);
+        runTo(Step.LISTED);
+        assertThat(stage()).isEqualTo(BallotStage.LISTED);
+
+        records.at(END);
+        then(LockedOffer::handleDue);
+        assertThat(ballot(LockedBallot::handleDue).dueAt()).isEqualTo(END.plusSeconds(5));
+
+        assertThat(stage()).isEqualTo(BallotStage.AWAITING_BEACON);
+        assertThat(offer.first().plan().endsAt()).isEqualTo(END.plusSeconds(3_300));
+        runTo(Step.ORDERING);
+        assertThat(stage()).isEqualTo(BallotStage.DRAWING);
+        runTo(Step.TELLING);
+        assertThat(stage()).isEqualTo(BallotStage.DRAWN);
+        assertThat(ordered()).containsExactly("0:[1]");
+    }
+
+    @Test
+    void a_postponed_step_comes_no_earlier_than_planned() {
+        beacon = null;
+        open(1);
+        assertThat(ballot(LockedBallot::postpone).dueAt()).isEqualTo(NOON.plusSeconds(5));
+        assertThat(step().step()).isEqualTo(Step.ENTERING);
+        runTo(Step.LISTED);
+        ballot(LockedBallot::postpone);
+        assertThat(step().step()).isEqualTo(Step.LISTED);
+    }
+
+    @Test
+    void closed_days_after_the_draw_move_the_end_of_all_wines_once() {
+        open(1, 1);
+        records.closedDays = new ClosedDays(List.of(new ClosedDays.Period(CLOSING, DRAW.plusSeconds(60))));
+
+        runTo(Step.SERVING);
+
+        assertThat(offer.items()).extracting(it -> it.plan().endsAt()).containsOnly(END.plusSeconds(60));
+    }
+
+    @Test
+    void a_wine_that_is_called_off_after_the_closing_is_drawn_but_not_sold() {
+        open(3, 1);
+        enter(0, false, 2, 1);
+        enter(1, false, 1, 0);
+        runTo(Step.LISTED);
+        then(it -> it.rules().cancel(ID, "Corked."));
+
+        runTo(Step.SERVING);
+
+        assertThat(tables.result).hasSize(4);
+        assertThat(ordered()).containsExactly("0:[1]");
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void a_ballot_without_bottles_publishes_no_list() {
+        plan(1);
+        assertThat(step().dueAt()).isEqualTo(CLOSING.plusSeconds(5));
+        assertThat(command(OfferRules::close)).isEmpty();
+
+        assertThat(step().step()).isEqualTo(Step.DONE);
+        assertThat(tables.list).isEmpty();
+        assertThat(command(it -> it.delete(STAFF))).isEmpty();
+    }
+
+    @Test
+    void a_ballot_with_entrants_can_be_closed_only_after_its_draw() {
+        open(1);
+        records.participants.add(people.getFirst());
+        assertThat(command(OfferRules::close)).isPresent();
+        runTo(Step.TELLING);
+        assertThat(command(OfferRules::close)).isEmpty();
+    }
+
+    @Test
+    void only_the_end_and_the_quantity_change_after_the_opening() {
+        plan(2);
+        var early = offer.first().plan().between(NOON.minusSeconds(1), END);
+        assertThat(replan(early)).isEmpty();
+        command(OfferRules::open);
+        assertThat(offer.first().opensAt()).isEqualTo(records.now);
+        allot();
+        var longer = early.between(early.startsAt(), END.plusSeconds(9));
+
+        assertThat(replan(early.between(NOON, END))).isPresent();
+        assertThat(replan(longer)).isEmpty();
+        assertThat(replan(early.withQuantity(3))).isEmpty();
+
+        assertThat(offer.first().plan()).isEqualTo(longer);
+        assertThat(offer.first().growsTo()).isEqualTo(3);
+    }
+
+    @Test
+    void an_entry_keeps_to_the_limit_and_to_a_minimum_that_can_be_met() {
+        plan(5, 1);
+        assertThat(whyNot(1, 3, 1)).contains(new Refusal.NotOpen(NOON));
+        allot();
+
+        assertThat(whyNot(1, 3, 1)).isEmpty();
+        assertThat(whyNot(2, 2, 0)).isEmpty();
+        assertThat(whyNot(1, 4, 0)).contains(new Refusal.MoreThanTheShare(WINE, 3));
+        assertThat(whyNot(1, 2, 3)).contains(new Refusal.FewerThanTheMinimum(4));
+
+        then(it -> it.rules().cancel(ID, "Corked."));
+        assertThat(whyNot(1, 0, 1)).isEmpty();
+        assertThat(whyNot(1, 3, 1)).contains(new Refusal.Ended(NOON));
+    }
+
+    @Test
+    void nothing_changes_after_its_time_or_once_the_list_is_being_written() {
+        open(5);
+        assertThat(rulesAt(ENTRIES_END).whyClosed()).contains(new Refusal.Ended(ENTRIES_END));
+        assertThat(rulesAt(ENTRIES_END).whyNoExclusions()).isEmpty();
+        assertThat(rulesAt(CLOSING).whyNoExclusions()).isPresent();
+
+        runTo(Step.LISTING);
+
+        assertThat(rulesAt(NOON).whyNot(List.of(3), _ -> 1)).isPresent();
+        assertThat(rulesAt(NOON).whyNoExclusions()).isPresent();
+    }
+
+    /// A person can ask for three units of each wine, and has to ask for four bottles.
+    private void plan(int... quantities) {
+        var terms = new BallotTerms(ENTRIES_END, CLOSING, DRAW, winsMax, beacon);
+        List<Sale> items = new ArrayList<>();
+        for (int i = 0; i < quantities.length; i++) {
+            var plan = new SalePlan("Rare", new ProductId(new UUID(2, 1 + i)), quantities[i], PRICE, NOON, END, 3, false, null, List.of(), null, Safeguards.NONE, null, List.of(), 4, terms);
+            items.add(Sale.planned(new SaleId(new UUID(1, 1 + i)), new Sale.Item(ID, i), SaleKind.BALLOT, plan, Leftover.FOR_SALE, records.now));
+        }
+        offer = new Offer(items);
+        then(it -> it.items().forEach(LockedSale::schedule));
+    }
+
+    private void allot() {
+        records.at(NOON);
+        then(it -> it.items().forEach(item -> {
+            item.handleDue();
+            var asked = item.effects.commands().getLast().commandId();
+            item.allotment().apply(new AllotmentReply.StockAllotted(asked, item.id, item.plan.quantity(), PRICE, TITLE));
+        }));
+    }
+
+    private void open(int... quantities) {
+        plan(quantities);
+        allot();
+    }
+
+    private BallotEntry enter(int person, boolean acceptsFewer, Integer... units) {
+        var entry = BallotEntry.of(ID, people.get(person), List.of(units), acceptsFewer);
+        tables.entries.put(entry.person(), entry);
+        return entry;
+    }
+
+    private void runTo(Step wanted) {
+        for (int i = 0; i < 100 && tables.progress().step() != wanted; i++) {
+            if (stage() == BallotStage.AWAITING_BEACON) {
+                ballot(it -> it.receive(ROUND));
+            }
+            step();
+        }
+        assertThat(tables.progress().step()).isEqualTo(wanted);
+    }
+
+    private Ballot step() {
+        var due = Objects.requireNonNullElse(tables.progress().dueAt(), CLOSING);
+        records.at(due.isAfter(records.now) ? due : records.now);
+        return ballot(LockedBallot::handleDue);
+    }
+
+    /// Ends the person's order, and lets the ballot hand its units out.
+    private void lapse(int person) {
+        orders.stream().filter(it -> it.customerId().equals(people.get(person))).forEach(it -> records.states.put(it.id(), Draw.State.ENDED));
+        IntStream.range(0, 5).forEach(_ -> step());
+        assertThat(tables.progress().dueAt()).isAfter(records.now);
+    }
+
+    /// Returns the person and the units of each order.
+    private List<String> ordered() {
+        return orders.stream().map(it -> people.indexOf(it.customerId()) + ":" + it.lines().stream().map(LineItem::quantity).toList()).sorted().toList();
+    }
+
+    private BallotStage stage() {
+        return tables.progress().stage(offer, records.now);
+    }
+
+    private BallotEntryRules rulesAt(Instant time) {
+        return new BallotEntryRules(offer, tables.progress(), time);
+    }
+
+    private Optional<Refusal> whyNot(int packSize, Integer... units) {
+        return rulesAt(records.now).whyNot(List.of(units), _ -> packSize);
+    }
+
+    private Optional<Refusal> writeOff(int units) {
+        return change(it -> it.first().planning().writeOff(units, "Dropped"));
+    }
+
+    private Optional<Refusal> replan(SalePlan next) {
+        return change(it -> it.first().planning().replan(next));
+    }
+
+    private Optional<Refusal> command(Function<OfferRules, Optional<Refusal>> rule) {
+        return change(it -> rule.apply(it.rules()));
+    }
+
+    private Ballot ballot(Function<LockedBallot, Ballot> rule) {
+        return change(it -> rule.apply(new LockedBallot(it, new LockedBallot.PageSizes(2, 2, 2))));
+    }
+
+    private void then(Consumer<LockedOffer> rule) {
+        change(it -> {
+            rule.accept(it);
+            return it;
+        });
+    }
+
+    private <R> R change(Function<LockedOffer, R> rule) {
+        var locked = new LockedOffer(offer, _ -> records, records.context());
+        var result = rule.apply(locked);
+        offer = locked.current();
+        orders.addAll(locked.first().effects.placedOrders());
+        notices.addAll(locked.first().effects.notices());
+        return result;
+    }
+
+    private static String json(String withSingleQuotes) {
+        return withSingleQuotes.replace('\'', '"');
+    }
+}
