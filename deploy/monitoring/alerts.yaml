@@ -277,6 +277,13 @@ groups:
         annotations:
           summary: "The payment provider has not answered for {{ $value }} payments"
           runbook_url: docs/runbook.md#payments-do-not-settle
+      - alert: BallotAwaitsBeacon
+        expr: max(winemall_ballot_beacon_wait_seconds) > 600
+        labels:
+          severity: warning
+        annotations:
+          summary: "The draw of a ballot has waited for the beacon for {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#a-ballot-waits-for-the-beacon
       - alert: PaymentsDoNotMove
         # Open payments are retried at least every five seconds.
         expr: max by (status) (winemall_payment_oldest_age_seconds) > 60

@@ -360,6 +360,18 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations: {summary: "The payment provider has not answered for 3 payments"}
 
+  - name: "BallotAwaitsBeacon: a draw waits for more than ten minutes"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_ballot_beacon_wait_seconds', values: 570 630}
+    alert_rule_test:
+      - {alertname: BallotAwaitsBeacon, eval_time: 0m}
+      - alertname: BallotAwaitsBeacon
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The draw of a ballot has waited for the beacon for 10m 30s"}
+
   - name: "PaymentsDoNotMove: a payment stays in its status"
     interval: 1m
     input_series:

@@ -15,18 +15,16 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.test.TestTopic;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import com.winemall.order.Concurrently;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import com.winemall.firstcome.pool.Lottery;
 
 /// A ballot from its first entry to the next lot, in the real tables.
 @OrderServiceTest
@@ -47,7 +45,7 @@ class BallotIT {
     }
 
     @Test
-    void the_list_closes_before_the_beacon_and_unpaid_bottles_go_to_the_next_lot(@TempDir Path directory) throws Exception {
+    void the_list_closes_before_the_beacon_and_unpaid_bottles_go_to_the_next_lot() {
         var second = new ProductId(UUID.randomUUID());
         merchant.warehouse.has(second, 1);
         var both = "{\"items\":[{\"productId\":\"%s\",\"quantity\":1},{\"productId\":\"%s\",\"quantity\":1}]}".formatted(merchant.wine, second);
@@ -91,9 +89,9 @@ class BallotIT {
         assertThat(byOutcome.get("ADMITTED")).hasSize(2);
         var loser = byOutcome.get("WAITING").getFirst();
         var result = shop.visitor.get(path + "/admissions").expect(200).content();
-        Files.writeString(directory.resolve("lots.ndjson"), list.content());
-        var verifier = new LogVerifier(directory, ballot, shop.visitor.get("/api/events/receipt-keys").content());
-        System.out.println("VERIFIER " + verifier.verify(result, loser.get(path + "/lots/me").text("receipt")));
+        assertThat(result).hasLineCount(3).contains(Lottery.hash(list.content().lines().toList().getLast()));
+        assertThat(loser.get(path + "/entries/me").at("items")).hasSize(2).allMatch(it -> it.path("place").asInt() > 1);
+        loser.get(path + "/lots/me").expect(200);
 
         var orders = shop.saga.await(2, OrderEvent.OrderPlaced.class, it -> ballot.equals(it.saleId()));
         for (var order : orders) {

@@ -84,7 +84,9 @@ final class SimulatedSale implements SimulatedService {
 
     @Override
     public Following handle(Message message) {
-        var reply = (AllotmentReply) message;
+        if (!(message instanceof AllotmentReply reply)) {
+            return orders.handle(message);
+        }
         return change(item(reply.saleId()), locked -> locked.allotment().apply(reply));
     }
 
