@@ -1132,7 +1132,7 @@ class MustacheEmailWriterTest {
     }
 
     private static Recipient recipient(Language language) {
-        return language.equals(Language.KOREAN) ? HANEUL : JANE;
+        return language.equals(Language.KOREAN) ? HANEUL : new Recipient(JANE.address(), JANE.name(), language);
     }
 
     private static MailContent outOfStock() {

@@ -8,6 +8,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /// An event of a customer's place in the queue of a sale event, or on the list of an allocation.
@@ -117,6 +118,7 @@ public sealed interface QueueEvent extends Message {
     /// @param quantity 0 if the customer can only wish for some
     /// @param price of one unit in minor units
     /// @param packSize the bottles in one unit; absent for single bottles
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record OfferedShare(
             ProductId productId,
             @Nullable LocalizedText wine,
