@@ -2643,7 +2643,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "0: each customer is told once"
+            description: "0 for the whole event; if its other wines stay, the number of the wine, from 1"
           eventName:
             type: string
           message:
@@ -2821,11 +2821,9 @@ components:
           - customerId
           - ticket
           - eventName
-          - quantity
-          - price
+          - shares
           - until
           - at
-          - productId
         properties:
           saleId:
             $ref: "#/components/schemas/SaleId"
@@ -2836,28 +2834,21 @@ components:
             format: int64
           eventName:
             type: string
-          quantity:
+          shares:
+            type: array
+            items:
+              $ref: "#/components/schemas/OfferedShare"
+            description: one for each wine that is on offer to the customer
+          minimumBottles:
             type: integer
             format: int32
-            description: "0 if the customer can only wish for some"
-          price:
-            type: integer
-            format: int64
-            description: of one unit in minor units
+            description: that the customer's order must have; absent if there is no minimum
           until:
             type: string
             format: date-time
           at:
             type: string
             format: date-time
-          wine:
-            $ref: "#/components/schemas/LocalizedText"
-          packSize:
-            type: integer
-            format: int32
-            description: the bottles in one unit; absent for single bottles
-          productId:
-            $ref: "#/components/schemas/ProductId"
           message:
             type: string
             description: "the merchant's words about the offer, if there are any"
@@ -2875,51 +2866,56 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 3
+                price: 29000
+                packSize: 6
+            minimumBottles: 12
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
-            packSize: 6
-            productId: "0199a0b0-0000-7000-8000-000000000003"
         - name: full
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 3
+                price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
-            productId: "0199a0b0-0000-7000-8000-000000000003"
         - name: titled
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                wine:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
+                quantity: 3
+                price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
-            wine:
-              en: Château Margaux 2015
-              ko: 샤또 마고 2015
-            productId: "0199a0b0-0000-7000-8000-000000000003"
         - name: described
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                wine:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
+                quantity: 3
+                price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
-            wine:
-              en: Château Margaux 2015
-              ko: 샤또 마고 2015
-            productId: "0199a0b0-0000-7000-8000-000000000003"
             message: A great year.
     AllocationEnding:
       name: AllocationEnding
@@ -2938,8 +2934,7 @@ components:
           - customerId
           - ticket
           - eventName
-          - quantity
-          - price
+          - shares
           - until
           - at
         properties:
@@ -2952,25 +2947,20 @@ components:
             format: int64
           eventName:
             type: string
-          quantity:
+          shares:
+            type: array
+            items:
+              $ref: "#/components/schemas/OfferedShare"
+          minimumBottles:
             type: integer
             format: int32
-          price:
-            type: integer
-            format: int64
-            description: of one unit in minor units
+            description: that the customer's order must have; absent if there is no minimum
           until:
             type: string
             format: date-time
           at:
             type: string
             format: date-time
-          wine:
-            $ref: "#/components/schemas/LocalizedText"
-          packSize:
-            type: integer
-            format: int32
-            description: the bottles in one unit; absent for single bottles
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2985,19 +2975,24 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 3
+                price: 29000
+                packSize: 6
+            minimumBottles: 12
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
-            packSize: 6
         - name: full
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 3
+                price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
@@ -3006,13 +3001,15 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
             eventName: "12월 배정"
-            quantity: 3
-            price: 29000
+            shares:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                wine:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
+                quantity: 3
+                price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
-            wine:
-              en: Château Margaux 2015
-              ko: 샤또 마고 2015
     AllocationWithdrawn:
       name: AllocationWithdrawn
       description: The merchant has taken the customer off the list of an allocation.
@@ -3123,6 +3120,15 @@ components:
             description: The customerId.
       examples:
         - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 0
+            eventName: "12월 배정"
+            until: "2026-01-02T03:30:00Z"
+            excluded: false
+            at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
@@ -6626,6 +6632,30 @@ components:
           type: boolean
           description: true if the age check has found a minor and has not been passed since; else absent
       description: What decides which mails a member gets.
+    OfferedShare:
+      type: object
+      required:
+        - productId
+        - quantity
+        - price
+      properties:
+        productId:
+          $ref: "#/components/schemas/ProductId"
+        wine:
+          $ref: "#/components/schemas/LocalizedText"
+        quantity:
+          type: integer
+          format: int32
+          description: "0 if the customer can only wish for some"
+        price:
+          type: integer
+          format: int64
+          description: of one unit in minor units
+        packSize:
+          type: integer
+          format: int32
+          description: the bottles in one unit; absent for single bottles
+      description: A customer's share of one wine of an allocation.
     OrderId:
       type: string
       format: uuid

@@ -355,11 +355,11 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
-                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), null, AT, AT, null));
+                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), 12, AT, AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), null, AT, AT));
+                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), 12, AT, AT));
         var returned = new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 600_000, 1);
         add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(
