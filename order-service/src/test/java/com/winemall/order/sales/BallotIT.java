@@ -129,6 +129,7 @@ class BallotIT {
 
         await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
         assertThat(merchant.view(ballot).body().at("/ballot/entries").asLong()).isEqualTo(accepted.stream().reduce(1L, Long::sum));
+        callOff(path);
     }
 
     @Test
@@ -139,7 +140,7 @@ class BallotIT {
 
         merchant.command(ballot, "close").assertProblem(409, "WRONG_STATUS");
         merchant.delete(ballot).assertProblem(409, "EVENT_HAS_CUSTOMERS");
-        shop.admin.post(path + "/cancellation", "{\"message\":\"Corked.\"}").expect(202);
+        callOff(path);
 
         assertThat(notices.await(1, it -> it.customerId().equals(shop.customer.id()))).hasOnlyElementsOfType(QueueEvent.SaleCalledOff.class);
     }
@@ -152,5 +153,9 @@ class BallotIT {
 
         assertThat(shop.customer.post(path + "/entries", "{\"quantity\":2}").invalidField()).isEqualTo("quantity");
         assertThat(shop.customer.post(path + "/entries").code()).isEqualTo("INELIGIBLE");
+    }
+
+    private void callOff(String path) {
+        shop.admin.post(path + "/cancellation", "{\"message\":\"Corked.\"}").expect(200);
     }
 }
