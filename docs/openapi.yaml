@@ -3047,6 +3047,52 @@ paths:
       summary: Pause a release
       tags:
       - Event
+  /api/events/{id}/related-entries:
+    get:
+      operationId: relatedEntryList
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfRelatedEntry"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the related entries of a ballot
+      tags:
+      - RelatedEntry
   /api/events/{id}/reminder:
     delete:
       operationId: releaseReminderCancel
@@ -15384,6 +15430,18 @@ components:
       required:
       - content
       - page
+    PageOfRelatedEntry:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/RelatedEntry"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfReplenishment:
       type: object
       properties:
@@ -16923,6 +16981,39 @@ components:
       - currency
       - withdrawalDays
       - zone
+    RelatedEntry:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+        email:
+          type: string
+        excludedBy:
+          type: string
+        group:
+          type: integer
+          format: int32
+        groupSize:
+          type: integer
+          format: int32
+        name:
+          type: string
+        shared:
+          type: array
+          items:
+            type: string
+            enum:
+            - MAILBOX
+            - PHONE
+            - ADDRESS
+            - CARD
+          uniqueItems: true
+      required:
+      - customerId
+      - group
+      - groupSize
+      - shared
     RemarkedRow:
       type: object
       properties:

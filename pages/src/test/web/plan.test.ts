@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { SaleEvent } from "../../main/web/common/api";
-import type { TypedPlan } from "../../main/web/console/release/plan";
+import type { TypedItem, TypedPlan } from "../../main/web/console/release/plan";
 import { openPage } from "./page";
 
 const release = {
@@ -25,14 +25,21 @@ const release = {
   ],
 } as SaleEvent;
 
-async function changesAfter(edits: Partial<TypedPlan>) {
+/** @param ofWines the changes of each wine */
+async function changesAfter(
+  edits: Partial<TypedPlan>,
+  ofWines: Partial<TypedItem> = {},
+  event = release,
+) {
   openPage({ zone: "Asia/Seoul" });
   const { changesOf, typedPlanOf } = await import("../../main/web/console/release/plan");
-  return changesOf(release, { ...typedPlanOf(release), ...edits });
+  const typed = typedPlanOf(event);
+  const items = typed.items.map((it) => ({ ...it, ...ofWines }));
+  return changesOf(event, { ...typed, items, ...edits });
 }
 
 test("only what was changed in a release is sent", async () => {
-  expect(await changesAfter({ quantity: "48" })).toEqual({ quantity: 48 });
+  expect(await changesAfter({}, { quantity: "48" })).toEqual({ quantity: 48 });
 });
 
 test("the first tier moves with the start, and the others stay as they are", async () => {
@@ -46,9 +53,23 @@ test("the first tier moves with the start, and the others stay as they are", asy
 });
 
 test("what was emptied is removed", async () => {
-  expect(await changesAfter({ price: "", forAllAt: "", reviewed: false })).toEqual({
+  expect(await changesAfter({ forAllAt: "", reviewed: false }, { price: "" })).toEqual({
     price: null,
     tiers: null,
     safeguards: null,
   });
+});
+
+test("each wine keeps its limits when the tiers of an offer move", async () => {
+  const [first, ...others] = release.tiers!;
+  const second = { ...release, productId: "sena", tiers: [{ ...first!, quantity: 5 }, ...others] };
+  const offer = { ...release, items: [release, second] } as SaleEvent;
+
+  const { items } = await changesAfter({ startsAt: "2099-12-04T15:00" }, {}, offer);
+
+  expect(items?.map(({ tiers }) => tiers)).toEqual([
+    [{ quantity: 12, perCustomer: 3 }, {}, {}],
+    [{ quantity: 5, perCustomer: 3 }, {}, {}],
+  ]);
+  expect(await changesAfter({ minimumBottles: "6" }, {}, offer)).toEqual({ minimumBottles: 6 });
 });

@@ -22,8 +22,8 @@ const hasChances = ({ status, waitingLine, tiers, ballot }: SaleEvent) =>
 /** The terms and numbers of one wine of a sale. */
 export type Item = Omit<Api["EventItem"], "price"> & { price?: number | null };
 
-/** The wines of a sale. One without `items` has the fields of its only wine itself. */
-export const itemsOf = (event: SaleEvent): Item[] => event.items ?? [event];
+/** The wines of a sale or of a share. One without `items` has the fields of its only wine itself. */
+export const itemsOf = <T>(sale: { items?: T[] }): T[] => sale.items ?? [sale as T];
 
 /** A customer's share of each wine of an allocation. */
 export const sharesOf = (allocation: OwnAllocation): Api["OwnItem"][] =>

@@ -281,6 +281,9 @@ export interface paths {
     "/api/events/{id}/pause": {
         post: operations["eventPause"];
     };
+    "/api/events/{id}/related-entries": {
+        get: operations["relatedEntryList"];
+    };
     "/api/events/{id}/reminder": {
         put: operations["releaseReminderRequest"];
         delete: operations["releaseReminderCancel"];
@@ -2599,6 +2602,10 @@ export interface components {
             content: components["schemas"]["Refund"][];
             page: components["schemas"]["Page"];
         };
+        PageOfRelatedEntry: {
+            content: components["schemas"]["RelatedEntry"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfReplenishment: {
             content: components["schemas"]["Replenishment"][];
             page: components["schemas"]["Page"];
@@ -3031,6 +3038,15 @@ export interface components {
             vatPercent?: number;
             withdrawalDays: number;
             zone: string;
+        };
+        RelatedEntry: {
+            customerId: string;
+            email?: string;
+            excludedBy?: string;
+            group: number;
+            groupSize: number;
+            name?: string;
+            shared: ("MAILBOX" | "PHONE" | "ADDRESS" | "CARD")[];
         };
         RemarkedRow: {
             remarks: components["schemas"]["ImportRemark"][];
@@ -5537,6 +5553,26 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    relatedEntryList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfRelatedEntry"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -28,7 +28,7 @@ type Props = {
   label: string;
   hint: string;
   /** The label of each field, by its name in the API. */
-  fields: Record<string, string>;
+  fields: Record<string, ComponentChildren>;
   /**
    * The fields that are always shown. If this is set, any other field is shown only if a column is
    * assigned to it or the merchant asks to see it.
@@ -156,7 +156,7 @@ function TitleRow({ of: preview, onChoose }: { of: Preview; onChoose: (row: stri
 
 type ColumnsProps = {
   of: Preview;
-  labels: Record<string, string>;
+  labels: Props["fields"];
   mainFields: string[] | undefined;
   onChoose: (field: string, column: number | undefined) => void;
 };

@@ -2,11 +2,14 @@ import type { SaleEvent, Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { day, deadline, longDay, money, number, time } from "../common/format";
+import { itemsOf } from "../common/sales";
 import { useLoaded, type Loaded } from "../common/useLoaded";
 import type { Today } from "./api";
 import { Board } from "./Board";
 import { useMoneyTasks, usePaymentFaults } from "./order/PaymentsPage";
 import paths from "./paths.json";
+import { EventState } from "./release/EventState";
+import { sumOf } from "./release/sumOf";
 import { Rows } from "./Rows";
 import { Section } from "./Section";
 import { may } from "./staff";
@@ -157,15 +160,22 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   if (shortages.data?.length) {
     items.push([paths.counter, text.counter.winesShort({ count: shortages.data.length })]);
   }
-  for (const { id, name, status, missing } of may("events") ? (events ?? []) : []) {
+  for (const event of may("events") ? (events ?? []) : []) {
+    const { id, name, status, ballot } = event;
     const href = `${paths.events}/${id}`;
     if (status === "PAUSED") items.push([href, words.paused({ name })]);
-    if (status === "SCHEDULED" && missing) items.push([href, words.short({ name })]);
+    if (status === "CLOSED") continue;
+    if (itemsOf(event).some((it) => it.missing)) items.push([href, words.short({ name })]);
+    if (ballot?.stage === "REVIEW" || ballot?.stage === "AWAITING_BEACON") {
+      items.push([href, `${name}: ${text.ballot.stages[ballot.stage]}`]);
+    }
   }
-  for (const { id, name, status } of allocations.data?.content ?? []) {
+  for (const allocation of allocations.data?.content ?? []) {
+    const { id, name } = allocation;
+    const wines = itemsOf(allocation);
     const href = `${paths.allocations}/${id}`;
-    if (status === "SHORT") items.push([href, words.short({ name })]);
-    if (status === "KEPT") items.push([href, words.kept({ name })]);
+    if (wines.some((it) => it.status === "SHORT")) items.push([href, words.short({ name })]);
+    if (wines.some((it) => it.status === "KEPT")) items.push([href, words.kept({ name })]);
   }
   count(mails, `${paths.mails}?status=FAILED`, text.mailsFailed);
 
@@ -242,13 +252,18 @@ function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
         {coming.map((event) => (
           <li class="row">
             {may("events") ? <a href={`/console/events/${event.id}`}>{event.name}</a> : event.name}
-            <span class="badge">{text.eventStates[event.status]}</span>
+            <EventState of={event} />
             <span>
               {event.status === "SCHEDULED"
                 ? text.opensAt({ day: day(event.startsAt), at: time(event.startsAt) })
                 : text.closesAt({ day: day(event.endsAt), at: time(event.endsAt) })}
             </span>
-            <span class="soft">{text.leftOf({ left: event.remaining, all: event.quantity })}</span>
+            <span class="soft">
+              {text.leftOf({
+                left: sumOf(itemsOf(event), "remaining"),
+                all: sumOf(itemsOf(event), "quantity"),
+              })}
+            </span>
           </li>
         ))}
       </ul>

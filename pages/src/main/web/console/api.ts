@@ -12,6 +12,7 @@ export type SagaAction = Preview["action"];
 export type Summary = Api["SagaSummary"];
 export type Outcome = Exclude<keyof Api["Minute"], "at">;
 
+export type EventItem = Api["EventItem"];
 export type ReviewGroup = Api["ReviewGroup"];
 export type Today = Api["Today"];
 export type FoundCustomer = Api["FoundCustomer"];
@@ -34,6 +35,7 @@ export type Stock = Api["StockView"];
 export type Replenishment = Api["Replenishment"];
 
 export type Allocation = Api["AllocationView"];
+export type AllocationItem = Api["AllocationItem"];
 export type Announcement = Api["AnnouncementView"];
 export type AnnouncementDraft = Api["AnnouncementDraft"];
 export type ListedShare = Api["ListedShare"];

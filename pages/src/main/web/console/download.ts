@@ -2,10 +2,14 @@ import type { PathFor } from "../common/apiPath";
 import { saveFile } from "../common/saveFile";
 import { getFile } from "../common/session";
 
-const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+const TYPES = {
+  csv: "text/csv",
+  ndjson: "application/x-ndjson",
+  xlsx: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+};
 
 /** Saves a response of the API as a file. The extension of `name` chooses the format. */
-export async function download(path: PathFor<"GET">, name: `${string}.${"csv" | "xlsx"}`) {
-  const type = name.endsWith(".csv") ? "text/csv" : XLSX;
+export async function download(path: PathFor<"GET">, name: `${string}.${keyof typeof TYPES}`) {
+  const type = TYPES[name.split(".").at(-1) as keyof typeof TYPES];
   saveFile(name, type, await getFile(path, type));
 }

@@ -638,7 +638,7 @@ create table sale_entry (
 -- Staff look up what became of one customer's entries.
 create index place_person on place (person);
 
--- What the orders of a reviewed release are compared by. Each value is a hash that includes the sale.
+-- What the orders of a reviewed release are compared by. Each value is a hash; see Trait.
 create table order_review (
     order_id      uuid        primary key references customer_order,
     sale_id       uuid        not null,

@@ -1,27 +1,33 @@
+import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { day, longDay, money, number, time } from "../../common/format";
+import { itemsOf } from "../../common/sales";
 import { instantOf, minuteOf } from "../typedTime";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import type { Allocation, ListedShare } from "../api";
-import { Board, Table } from "../Board";
+import type { Allocation, AllocationItem } from "../api";
+import { Board } from "../Board";
 import { DeleteButton } from "../DeleteButton";
 import { download } from "../download";
+import { Figure } from "../Fact";
 import { OrderLink } from "../order/OrdersPage";
 import paths from "../paths.json";
-import { CallOffButton, CallOffProgress } from "../release/CallOff";
+import { CallOffButton, CallOffProgress, CallOffWine } from "../release/CallOff";
+import { ItemTable, useChosenItem, WineTitle } from "../release/ItemTable";
 import { Rows } from "../Rows";
 import { EarningsLink } from "../reports/EarningsLink";
 import { Section } from "../Section";
 import { SaleWayFields, useWaysForSales, waysOf } from "../settings/WayFields";
 import { text } from "../text";
 import { AllocationState } from "./AllocationsPage";
+import { isRunning } from "./isRunning";
+import { Shares } from "./Shares";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
 import { ListEditor } from "./ListEditor";
 import { titleOf } from "../../common/wineTexts";
@@ -33,12 +39,9 @@ import { AnnounceLink } from "../announcement/AnnounceLink";
 import { CustomerName } from "../customer/CustomerName";
 
 const FIGURES = ["listed", "taken", "wished", "granted", "given", "paid", "free"] as const;
-const COLUMNS = ["quantity", "taken", "wished", "granted", "given"] as const;
 
 type Props = { allocation: Allocation; reload: () => Promise<unknown> };
-
-const isRunning = ({ status }: Allocation) =>
-  ["ALLOTTING", "SHORT", "SCHEDULED", "OPEN"].includes(status);
+type ItemProps = Props & { item: AllocationItem };
 
 /** An allocation: its list, who took what, and what staff can do. */
 export function AllocationPage({ id }: { id: string }) {
@@ -54,10 +57,12 @@ export function AllocationPage({ id }: { id: string }) {
   const [isEditing, setEditing] = useState(false);
   const { problem, run } = useAction();
   const it = loaded.data;
+  const [item, choose] = useChosenItem(it ? itemsOf(it) : []);
   if (loaded.problem) return <Board title={text.notFound} />;
   if (!it) return <main id="main" class="page" aria-busy="true" />;
 
   const words = text.allocation;
+  const { productId } = item;
   const reload = () => Promise.all([loaded.reload(), event.reload(), shares.reload()]);
   const hasEditor = isRunning(it) && (isEditing || shares.data?.length === 0);
   const names = new Map(shares.data?.map(({ customerId, name }) => [customerId, name]));
@@ -78,10 +83,36 @@ export function AllocationPage({ id }: { id: string }) {
       }
     >
       {event.data?.calledOff && <CallOffProgress of={id} />}
-      <div class="actions">
-        <Changes allocation={it} reload={reload} />
-      </div>
-      <Summary allocation={it} />
+      {isRunning(it) && <SharedChanges allocation={it} reload={reload} />}
+      <ItemTable
+        items={itemsOf(it)}
+        chosen={item}
+        choose={choose}
+        stateOf={(of) =>
+          of.calledOff ? (
+            <span class="badge ended">{text.offer.calledOff}</span>
+          ) : (
+            <AllocationState of={of} />
+          )
+        }
+        figures={[
+          [words.inAll, ({ quantity }) => number(quantity)],
+          ...FIGURES.map(
+            (name) =>
+              [
+                words.figures[name],
+                ({ totals }: AllocationItem) => number(totals?.[name] ?? 0),
+              ] as const,
+          ),
+        ]}
+      />
+      {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
+      <Fragment key={productId}>
+        {item.calledOff && itemsOf(it).some((other) => !other.calledOff) && (
+          <CallOffProgress of={id} productId={productId} />
+        )}
+        <Summary allocation={it} item={item} reload={reload} />
+      </Fragment>
       <Section
         title={words.list}
         aside={
@@ -117,12 +148,14 @@ export function AllocationPage({ id }: { id: string }) {
               saved={() => reload().then(() => setEditing(false))}
             />
           ) : (
-            <Shares rows={shares.data} />
+            <Shares rows={shares.data} items={itemsOf(it)} />
           ))}
       </Section>
       <Rows
+        key={`log ${productId}`}
         title={text.log}
-        path={apiPath("/api/events/{id}/allocations/log", { id, size: 20 })}
+        aside={itemsOf(it).length > 1 && <WineTitle id={productId} />}
+        path={apiPath("/api/events/{id}/allocations/log", { id, productId, size: 20 })}
         idOf={({ number }) => String(number)}
         columns={[
           { title: text.at, cell: ({ at }) => `${day(at)} ${time(at)}` },
@@ -151,13 +184,14 @@ export function AllocationPage({ id }: { id: string }) {
   );
 }
 
-function Summary({ allocation }: { allocation: Allocation }) {
-  const { productId, quantity, price, status, available, startsAt, endsAt, leftover, totals } =
-    allocation;
+function Summary({ allocation, item, reload }: ItemProps) {
+  const { id, startsAt, endsAt, minimumBottles } = allocation;
+  const items = itemsOf(allocation);
+  const { productId, quantity, price, status, available, leftover, totals } = item;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const words = text.allocation;
   return (
-    <Section title={text.bottles}>
+    <Section title={wine && items.length > 1 ? titleOf(wine) : text.bottles}>
       <div class="stack">
         <CaseNotice of={wine} />
         {available !== undefined && (
@@ -168,15 +202,9 @@ function Summary({ allocation }: { allocation: Allocation }) {
         )}
         {status === "KEPT" && <p class="notice">{words.kept}</p>}
         <dl class="stats">
-          <div>
-            <dt>{words.inAll}</dt>
-            <dd>{number(quantity)}</dd>
-          </div>
+          <Figure name={words.inAll} value={quantity} />
           {FIGURES.map((name) => (
-            <div>
-              <dt>{words.figures[name]}</dt>
-              <dd>{number(totals?.[name] ?? 0)}</dd>
-            </div>
+            <Figure name={words.figures[name]} value={totals?.[name] ?? 0} />
           ))}
         </dl>
         <p class="soft">
@@ -187,8 +215,15 @@ function Summary({ allocation }: { allocation: Allocation }) {
             </>
           )}
           {words.until}: {longDay(endsAt)} {time(endsAt)}. {words.wishOrder} {words.leftover}:{" "}
-          {words.destinations[leftover.to]}.
+          {words.destinations[leftover.to]}.{" "}
+          {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}
         </p>
+        <div class="actions">
+          <Changes allocation={allocation} item={item} reload={reload} />
+          {items.length > 1 && !item.calledOff && (
+            <CallOffWine of={id} productId={productId} reload={reload} />
+          )}
+        </div>
       </div>
     </Section>
   );
@@ -239,17 +274,18 @@ function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boole
   );
 }
 
-function Changes({ allocation, reload }: Props) {
-  const { id, status, quantity, endsAt, totals } = allocation;
+function Changes({ allocation, item, reload }: ItemProps) {
+  const { id, endsAt } = allocation;
+  const items = itemsOf(allocation);
+  const { productId, status, quantity, totals } = item;
   const words = text.allocation;
-  const hasChoiceOfWays = useWaysForSales().length > 0;
   if (status === "RETURNING" || status === "CLOSED") return <p class="soft">{words.over}</p>;
   const change = async (fields: Record<string, string>) => {
     const body = {
       ...(fields["endsAt"] !== minuteOf(endsAt) && { endsAt: instantOf(fields["endsAt"]!) }),
       ...(Number(fields["quantity"]) !== quantity && { quantity: Number(fields["quantity"]) }),
     };
-    await call("PATCH", apiPath("/api/events/{id}", { id }), { body });
+    await call("PATCH", apiPath("/api/events/{id}", { id, productId }), { body });
     await reload();
   };
   return (
@@ -262,7 +298,7 @@ function Changes({ allocation, reload }: Props) {
           isCumulative
           action={async ({ email, quantity }: Fields<"email" | "quantity">) => {
             const body = { email, quantity: Number(quantity) };
-            await postOnce(apiPath("/api/events/{id}/allocations/grants", { id }), body);
+            await postOnce(apiPath("/api/events/{id}/allocations/grants", { id, productId }), body);
             await reload();
           }}
         >
@@ -271,51 +307,23 @@ function Changes({ allocation, reload }: Props) {
           <Field name="quantity" type="number" min={1} max={999} label={text.bottles} required />
         </Action>
       )}
-      {status !== "ALLOTTING" && status !== "SHORT" && <WriteOff of={id} reload={reload} />}
+      {status !== "ALLOTTING" && status !== "SHORT" && (
+        <WriteOff of={id} productId={productId} reload={reload} />
+      )}
       <Action
         title={words.chooseLeftover}
         button={text.save}
         done={text.saved}
         action={async ({ leftover }) => {
-          await call("PUT", apiPath("/api/allocations/{id}/leftover", { id }), {
+          await call("PUT", apiPath("/api/allocations/{id}/leftover", { id, productId }), {
             body: leftoverOf(leftover!),
           });
           await reload();
         }}
       >
-        <LeftoverChoice of={allocation} />
+        <LeftoverChoice of={item} />
       </Action>
-      {isRunning(allocation) && (
-        <Action
-          title={words.changeMessage}
-          button={text.save}
-          done={words.messageSaved}
-          action={async ({ message }) => {
-            await call("PATCH", apiPath("/api/events/{id}", { id }), {
-              body: { message: message || null },
-            });
-            await reload();
-          }}
-        >
-          <MessageField value={allocation.message} />
-        </Action>
-      )}
-      {isRunning(allocation) && hasChoiceOfWays && (
-        <Action
-          title={text.settings.ways.choose}
-          button={text.save}
-          done={text.saved}
-          action={async (fields) => {
-            await call("PATCH", apiPath("/api/events/{id}", { id }), {
-              body: { waysToPay: waysOf(fields) },
-            });
-            await reload();
-          }}
-        >
-          <SaleWayFields of={allocation.waysToPay} />
-        </Action>
-      )}
-      {isRunning(allocation) && (
+      {isRunning(item) && (
         <Action title={words.change} button={text.save} done={text.saved} action={change}>
           <Field
             key={quantity}
@@ -331,6 +339,7 @@ function Changes({ allocation, reload }: Props) {
             name="endsAt"
             type="datetime-local"
             label={words.until}
+            {...(items.length > 1 && { hint: text.offer.forAll })}
             min={status === "OPEN" ? minuteOf(endsAt) : undefined}
             defaultValue={minuteOf(endsAt)}
             required
@@ -341,40 +350,41 @@ function Changes({ allocation, reload }: Props) {
   );
 }
 
-const Shares = ({ rows }: { rows: ListedShare[] }) => (
-  <div class="shares">
-    <Table label={text.allocation.whoTookWhat}>
-      <thead>
-        <tr>
-          <th scope="col">{text.customer}</th>
-          <th scope="col">{text.address}</th>
-          {COLUMNS.map((name) => (
-            <th scope="col" class="amount">
-              {text.allocation.columns[name]}
-            </th>
-          ))}
-          <th scope="col">{text.areas.orders}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => (
-          <tr key={row.customerId}>
-            <td>{row.name ?? text.hasLeft}</td>
-            <td>{row.email}</td>
-            {COLUMNS.map((name) => (
-              <td class="amount">{row[name] > 0 ? number(row[name]) : "–"}</td>
-            ))}
-            <td>
-              {row.orders.map(({ orderId, paid }) => (
-                <div>
-                  <OrderLink id={orderId} /> {paid ? text.allocation.paid : text.allocation.unpaid}
-                </div>
-              ))}
-              {row.declined && text.allocation.actions.DECLINED}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </Table>
-  </div>
-);
+/** The changes that concern all wines. */
+function SharedChanges({ allocation, reload }: Props) {
+  const { id } = allocation;
+  const words = text.allocation;
+  const hasChoiceOfWays = useWaysForSales().length > 0;
+  return (
+    <div class="actions">
+      <Action
+        title={words.changeMessage}
+        button={text.save}
+        done={words.messageSaved}
+        action={async ({ message }) => {
+          await call("PATCH", apiPath("/api/events/{id}", { id }), {
+            body: { message: message || null },
+          });
+          await reload();
+        }}
+      >
+        <MessageField value={allocation.message} />
+      </Action>
+      {hasChoiceOfWays && (
+        <Action
+          title={text.settings.ways.choose}
+          button={text.save}
+          done={text.saved}
+          action={async (fields) => {
+            await call("PATCH", apiPath("/api/events/{id}", { id }), {
+              body: { waysToPay: waysOf(fields) },
+            });
+            await reload();
+          }}
+        >
+          <SaleWayFields of={allocation.waysToPay} />
+        </Action>
+      )}
+    </div>
+  );
+}

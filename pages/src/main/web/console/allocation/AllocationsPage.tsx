@@ -1,7 +1,9 @@
 import { apiPath } from "../../common/apiPath";
 import { day, number, time } from "../../common/format";
+import { itemsOf } from "../../common/sales";
 import type { Allocation } from "../api";
 import { Board } from "../Board";
+import { sumOf } from "../release/sumOf";
 import { Rows } from "../Rows";
 import { text } from "../text";
 import paths from "../paths.json";
@@ -13,7 +15,11 @@ const LOOKS: Partial<Record<Allocation["status"], string>> = {
   CLOSED: "ended",
 };
 
-export const AllocationState = ({ of: { status, totals } }: { of: Allocation }) =>
+export const AllocationState = ({
+  of: { status, totals },
+}: {
+  of: Pick<Allocation, "status" | "totals">;
+}) =>
   status === "OPEN" && totals?.customers === 0 ? (
     <span class="badge warning">{text.allocation.noList}</span>
   ) : (
@@ -42,7 +48,11 @@ export function AllocationsPage() {
           },
           { title: text.state, cell: (it) => <AllocationState of={it} /> },
           { title: text.allocation.until, cell: ({ endsAt }) => `${day(endsAt)} ${time(endsAt)}` },
-          { title: text.bottles, cell: ({ quantity }) => number(quantity), isAmount: true },
+          {
+            title: text.bottles,
+            cell: (it) => number(sumOf(itemsOf(it), "quantity")),
+            isAmount: true,
+          },
         ]}
         none={text.allocation.none}
         isPaged

@@ -1,7 +1,8 @@
 import { useId } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
+import { itemsOf } from "../../common/sales";
 import { useLoaded } from "../../common/useLoaded";
-import type { Allocation } from "../api";
+import type { Allocation, AllocationItem } from "../api";
 import { text } from "../text";
 
 /** Converts the field's value to the form that the API expects. */
@@ -12,11 +13,13 @@ export const leftoverOf = (chosen: string): Allocation["leftover"] =>
  * Lets staff choose what happens to the bottles that customers do not take. A release can be chosen
  * only once the allocation's wine is known.
  */
-export function LeftoverChoice({ of: allocation }: { of?: Allocation }) {
+export function LeftoverChoice({ of: allocation }: { of?: AllocationItem }) {
   const id = useId();
   const events = useLoaded(allocation && apiPath("/api/events", { size: 100 }));
   const releases = (events.data?.content ?? []).filter(
-    ({ productId, status }) => productId === allocation?.productId && status !== "CLOSED",
+    (event) =>
+      !event.ballot &&
+      itemsOf(event).some((it) => it.productId === allocation?.productId && it.status !== "CLOSED"),
   );
   const chosen = allocation?.leftover.releaseId ?? allocation?.leftover.to ?? "STAFF";
   const words = text.allocation;

@@ -1,21 +1,37 @@
 import { useEffect, useId, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { Field } from "../../common/Field";
-import { day, money, number, time } from "../../common/format";
+import { day, money, time } from "../../common/format";
+import { itemsOf } from "../../common/sales";
 import { Away, call, get, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { Action } from "../Action";
-import type { Allocation, CheckedRow, ListedShare } from "../api";
+import type { Allocation, AllocationItem, CheckedRow, ListedShare } from "../api";
 import { Table } from "../Board";
 import { FileFailure } from "../FileFailure";
 import { FileImport, type ChosenFile } from "../FileImport";
+import { WineTitle } from "../release/ItemTable";
 import { text } from "../text";
 import { CreateAccounts, ListFromGroup } from "./ListFromCustomers";
+import { isRunning } from "./isRunning";
+import { WineColumns } from "./Shares";
 
 const TYPING_PAUSE = 400;
 const CSV = { "Content-Type": "text/csv" };
 
 const cellOf = (it: string) => (it.includes('"') ? `"${it.replaceAll('"', '""')}"` : it);
+
+const lineOf = ({ email, quantities = [] }: Pick<CheckedRow, "email" | "quantities">) =>
+  [cellOf(email), ...quantities].join("\t");
+
+/** Returns the labels of a file's fields, which are `quantity`, `quantity2` and so on. */
+const quantityFields = (items: AllocationItem[]) =>
+  Object.fromEntries(
+    items.map(({ productId }, index) => [
+      index === 0 ? "quantity" : `quantity${index + 1}`,
+      items.length > 1 ? <WineTitle id={productId} /> : text.bottles,
+    ]),
+  );
 
 type Props = { allocation: Allocation; shares: ListedShare[]; saved: () => Promise<unknown> };
 
@@ -25,11 +41,16 @@ type Props = { allocation: Allocation; shares: ListedShare[]; saved: () => Promi
  */
 export function ListEditor({ allocation, shares, saved }: Props) {
   const [list, setList] = useState(() =>
-    shares.flatMap(({ email, quantity }) => (email ? `${email}\t${quantity}` : [])).join("\n"),
+    shares
+      .flatMap(({ email, ...row }) =>
+        email ? lineOf({ email, quantities: itemsOf(row).map((it) => it.quantity) }) : [],
+      )
+      .join("\n"),
   );
   const [round, setRound] = useState(0);
   const checked = useChecked(allocation.id, list, round);
   const id = useId();
+  const wines = itemsOf(allocation).length;
   const words = text.allocation;
 
   const suggest = async ({ months, perCustomer }: Record<string, string>) => {
@@ -37,8 +58,8 @@ export function ListEditor({ allocation, shares, saved }: Props) {
     const { rows } = await get(
       apiPath("/api/events/{id}/allocations/suggestion", { id: allocation.id, ...query }),
     );
-    const lines = rows.map((it) => `${it.email}\t${it.quantity}\t${money(it.spent)}`);
-    setList([words.suggestedHeader, ...lines].join("\n"));
+    const lines = rows.map((it) => `${lineOf(it)}\t${money(it.spent)}`);
+    setList((wines > 1 ? rows.map(lineOf) : [words.suggestedHeader, ...lines]).join("\n"));
   };
 
   const takeFile = async ({ query, body, headers }: ChosenFile) => {
@@ -47,7 +68,7 @@ export function ListEditor({ allocation, shares, saved }: Props) {
       ...query,
     });
     const { rows } = await call("POST", preview, { body, headers });
-    setList(rows.map(({ email, quantity = "" }) => `${cellOf(email)}\t${quantity}`).join("\n"));
+    setList(rows.map(lineOf).join("\n"));
   };
 
   return (
@@ -61,12 +82,12 @@ export function ListEditor({ allocation, shares, saved }: Props) {
             rows={10}
             spellcheck={false}
             aria-describedby={`${id}-hint`}
-            placeholder={"kim@example.com\t3\nlee@example.com\t1"}
+            placeholder={`kim@example.com${"\t3".repeat(wines)}\nlee@example.com${"\t1".repeat(wines)}`}
             value={list}
             onInput={({ currentTarget }) => setList(currentTarget.value)}
           />
           <p class="hint" id={`${id}-hint`}>
-            {words.pasteHint}
+            {wines > 1 ? words.pasteWinesHint({ wines }) : words.pasteHint}
           </p>
         </div>
         <FileImport
@@ -75,12 +96,12 @@ export function ListEditor({ allocation, shares, saved }: Props) {
           }
           label={words.upload}
           hint={words.uploadHint}
-          fields={{ email: text.address, quantity: text.bottles }}
+          fields={{ email: text.address, ...quantityFields(itemsOf(allocation)) }}
           button={words.useFile}
           action={takeFile}
         />
         <div class="actions">
-          <ListFromGroup setList={setList} />
+          <ListFromGroup wines={wines} setList={setList} />
           <Action title={words.suggest} button={words.suggestNow} action={suggest}>
             <p class="soft">{words.suggestRule}</p>
             <Field
@@ -160,15 +181,24 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
   const words = text.allocation;
   const good = rows.filter(({ fault }) => !fault);
   const wrong = rows.filter(({ fault }) => fault);
-  const sum = good.reduce((all, { quantity = 0 }) => all + quantity, 0);
-  const most = allocation.quantity - (allocation.totals?.given ?? 0);
+  const items = itemsOf(allocation);
+  const sums = items.flatMap((item, index) =>
+    isRunning(item)
+      ? {
+          productId: item.productId,
+          sum: good.reduce((all, { quantities }) => all + (quantities?.[index] ?? 0), 0),
+          most: item.quantity - (item.totals?.given ?? 0),
+        }
+      : [],
+  );
+  const fits = sums.every(({ sum, most }) => sum <= most);
   const listed = new Set(good.map(({ customerId }) => customerId));
   const dropped = shares.filter((it) => it.email && !listed.has(it.customerId)).length;
   const isOpen = allocation.status === "OPEN";
   const save = async () => {
     // The list is sent as text, because as JSON a list that passed the preview could be too large
     // for a request.
-    const body = good.map(({ email, quantity }) => `${cellOf(email)}\t${quantity}`).join("\n");
+    const body = good.map(lineOf).join("\n");
     await call("PUT", apiPath("/api/events/{id}/allocations", { id: allocation.id }), {
       body,
       headers: CSV,
@@ -178,10 +208,21 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
 
   return (
     <>
-      <p role="status" class={`notice ${sum > most ? "danger" : "success"}`}>
-        {words.sum({ customers: good.length, sum, most })}{" "}
-        {sum > most && words.tooMany({ count: sum - most })}
-      </p>
+      <div role="status" class={`notice ${fits ? "success" : "danger"}`}>
+        <div>
+          {sums.map(({ productId, sum, most }) => (
+            <p key={productId}>
+              {items.length > 1 && (
+                <>
+                  <WineTitle id={productId} />:{" "}
+                </>
+              )}
+              {words.sum({ customers: good.length, sum, most })}{" "}
+              {sum > most && <strong>{words.tooMany({ count: sum - most })}</strong>}
+            </p>
+          ))}
+        </div>
+      </div>
       {wrong.length > 0 && <p class="notice danger">{words.leftOut({ count: wrong.length })}</p>}
       {dropped > 0 && <p class="notice danger">{words.dropped({ count: dropped })}</p>}
       <Table label={words.preview}>
@@ -192,24 +233,24 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
             </th>
             <th scope="col">{text.address}</th>
             <th scope="col">{text.customer}</th>
-            <th scope="col" class="amount">
-              {text.bottles}
-            </th>
+            <WineColumns items={items} />
           </tr>
         </thead>
         <tbody>
-          {[...wrong, ...good].map(({ row, email, name, quantity, fault }) => (
+          {[...wrong, ...good].map(({ row, email, name, quantities, fault }) => (
             <tr key={row}>
               <td class="amount">{row}</td>
               <td>{email}</td>
               <td>{fault ? <span class="badge danger">{words.faults[fault]}</span> : name}</td>
-              <td class="amount">{quantity !== undefined && number(quantity)}</td>
+              {items.map((_, index) => (
+                <td class="amount">{quantities?.[index]}</td>
+              ))}
             </tr>
           ))}
         </tbody>
       </Table>
       <FileFailure of={problem} />
-      {sum <= most && good.length > 0 && (
+      {fits && good.length > 0 && (
         <div class="row">
           <button
             class="button primary"

@@ -11,13 +11,19 @@ import { FileFailure } from "../FileFailure";
 import { text } from "../text";
 
 /** Fills the list of an allocation with the customers of a group. */
-export function ListFromGroup({ setList }: { setList: (list: string) => void }) {
+export function ListFromGroup({
+  wines,
+  setList,
+}: {
+  wines: number;
+  setList: (list: string) => void;
+}) {
   const groups = useGroups().data?.filter(({ members }) => members > 0);
   if (!groups?.length) return null;
   const words = text.customerGroups;
   const fill = async ({ groupId, each }: Fields<"groupId" | "each">) => {
     const members = await get(apiPath("/api/customer-groups/{id}/members", { id: groupId }));
-    setList(members.map(({ email }) => `${email}\t${each}`).join("\n"));
+    setList(members.map(({ email }) => email + `\t${each}`.repeat(wines)).join("\n"));
   };
   return (
     <Action title={words.fill} button={words.fillNow} action={fill}>
@@ -29,6 +35,7 @@ export function ListFromGroup({ setList }: { setList: (list: string) => void }) 
         min={0}
         max={999}
         label={words.each}
+        {...(wines > 1 && { hint: text.offer.forEach })}
         defaultValue="1"
         required
       />

@@ -1,33 +1,38 @@
-import { apiPath } from "../../common/apiPath";
+import { useState } from "preact/hooks";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { eveningIn, instantOf, thisMinute } from "../typedTime";
 import { postOnce } from "../../common/postOnce";
 import { go } from "../../common/router";
-import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { Board } from "../Board";
-import { WineChoice } from "../stock/WineChoice";
-import { amountOf, MoneyField } from "../MoneyField";
 import paths from "../paths.json";
+import { ItemFields, NameAndMinimum } from "../release/ItemFields";
+import { itemOf, typedPlanOf, type TypedPlan } from "../release/plan";
+import { nameOf } from "../release/useWine";
 import { Section } from "../Section";
 import { SaleWayFields, waysOf } from "../settings/WayFields";
 import { text } from "../text";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
-import { titleOf } from "../../common/wineTexts";
 import { MessageField } from "./MessageField";
 
 export function NewAllocationPage() {
   const { isBusy, problem, run } = useAction();
+  const [typed, setTyped] = useState<TypedPlan>(() => ({ ...typedPlanOf(), kind: "ALLOCATION" }));
+  const form = {
+    typed,
+    change: (values: Partial<TypedPlan>) => setTyped((before) => ({ ...before, ...values })),
+  };
   const words = text.allocation;
   const plan = async (fields: Record<string, string>) => {
-    const { name, productId = "", quantity, price, startsAt, endsAt, leftover, message } = fields;
+    const { startsAt, endsAt, leftover, message } = fields;
     const { id } = await postOnce("/api/events", {
       kind: "ALLOCATION",
-      name: name || titleOf(await get(apiPath("/api/products/{id}", { id: productId }))),
-      productId,
-      quantity: Number(quantity),
-      ...(price && { price: amountOf(price) }),
+      name: await nameOf(typed),
+      items: typed.items
+        .map(itemOf)
+        .map(({ productId, quantity, price }) => ({ productId, quantity, price })),
+      minimumBottles: Number(typed.minimumBottles),
       // The time is cut to the minute, so that a repeated request has the same body and keeps its
       // idempotency key.
       startsAt: instantOf(startsAt || thisMinute()),
@@ -48,11 +53,7 @@ export function NewAllocationPage() {
             void run(() => plan(fields));
           }}
         >
-          <WineChoice chosen={undefined} />
-          <div class="side-by-side">
-            <Field name="quantity" type="number" min={1} label={text.bottles} required />
-            <MoneyField name="price" min={1} label={text.price} hint={text.priceHint} />
-          </div>
+          <ItemFields form={form} />
           <div class="side-by-side">
             <Field
               name="startsAt"
@@ -70,7 +71,7 @@ export function NewAllocationPage() {
           </div>
           <LeftoverChoice />
           <SaleWayFields />
-          <Field name="name" label={text.name} hint={words.nameHint} maxLength={200} />
+          <NameAndMinimum form={form} />
           <MessageField />
           <Failure of={problem} />
           <div class="row">

@@ -3,27 +3,31 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field, type Fields } from "../../common/Field";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
+import { titleOf } from "../../common/wineTexts";
 import { OrderLink } from "../order/OrdersPage";
 import { Section } from "../Section";
 import { text } from "../text";
+import { useWine } from "./useWine";
 
 type Props = {
   /** The id of a release or an allocation. */
   of: string;
+  /** The only wine that is called off. */
+  productId?: string;
   title: string;
   /** What happens to its orders, customers and bottles. */
   detail: string;
   reload: () => Promise<unknown>;
 };
 
-export const CallOffButton = ({ of, title, detail, reload }: Props) => (
+export const CallOffButton = ({ of, productId, title, detail, reload }: Props) => (
   <ConfirmButton
-    label={text.callOff}
+    label={productId ? text.offer.callOff : text.callOff}
     title={title}
     keep={text.keep}
     class="danger"
     action={async (body: Fields<"message">) => {
-      await call("POST", apiPath("/api/events/{id}/cancellation", { id: of }), { body });
+      await call("POST", apiPath("/api/events/{id}/cancellation", { id: of, productId }), { body });
       await reload();
     }}
   >
@@ -32,13 +36,22 @@ export const CallOffButton = ({ of, title, detail, reload }: Props) => (
   </ConfirmButton>
 );
 
+/** Calls off one wine of an offer. */
+export function CallOffWine(props: Required<Pick<Props, "of" | "productId" | "reload">>) {
+  const wine = useWine(props.productId);
+  if (!wine) return null;
+  const title = text.offer.callOffTitle({ wine: titleOf(wine) });
+  return <CallOffButton {...props} title={title} detail={text.offer.callOffDetail} />;
+}
+
 /**
  * Shows how many orders of a called-off sale have been cancelled, and lists those that had already
  * been shipped.
  */
-export function CallOffProgress({ of }: { of: string }) {
-  const { data } = useLoaded(apiPath("/api/events/{id}/cancellation", { id: of }), (it) =>
-    it.finished ? undefined : 1_000,
+export function CallOffProgress({ of, productId }: Pick<Props, "of" | "productId">) {
+  const { data } = useLoaded(
+    apiPath("/api/events/{id}/cancellation", { id: of, productId }),
+    (it) => (it.finished ? undefined : 1_000),
   );
   if (!data) return null;
   return (

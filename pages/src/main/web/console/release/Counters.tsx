@@ -1,11 +1,13 @@
 import type { SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { number } from "../../common/format";
+import { itemsOf } from "../../common/sales";
 import { useLoaded } from "../../common/useLoaded";
 import type { PoolAudit } from "../api";
 import { Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
+import { WineTitle } from "./ItemTable";
 
 const SIDES = ["free", "held", "sold", "withdrawn"] as const;
 const PACE = 5_000;
@@ -13,22 +15,38 @@ const PACE = 5_000;
 /** Compares the counters in Redis and in PostgreSQL for each release that is running. */
 export function ReleaseCounters() {
   const events = useLoaded(apiPath("/api/events", { size: 100 }), () => PACE).data?.content;
-  const running = events?.filter(({ status }) => status !== "SCHEDULED" && status !== "CLOSED");
+  const running = events?.filter(
+    ({ status, ballot }) => !ballot && status !== "SCHEDULED" && status !== "CLOSED",
+  );
   return (
     <>
-      {running?.map((it) => (
-        <Comparison key={it.id} of={it} />
-      ))}
+      {running?.flatMap((it) =>
+        itemsOf(it)
+          .filter(({ status }) => status !== "SCHEDULED")
+          .map(({ productId }) => (
+            <Comparison key={it.id + productId} of={it} productId={productId} />
+          )),
+      )}
     </>
   );
 }
 
-function Comparison({ of: { id, name } }: { of: SaleEvent }) {
-  const audit = useLoaded(apiPath("/api/events/{id}/audit", { id }), () => PACE).data;
+function Comparison({ of: event, productId }: { of: SaleEvent; productId: string }) {
+  const { id, name } = event;
+  const audit = useLoaded(apiPath("/api/events/{id}/audit", { id, productId }), () => PACE).data;
   if (!audit) return null;
   return (
     <Section
-      title={`${text.counters}: ${name}`}
+      title={
+        <>
+          {text.counters}: {name}
+          {itemsOf(event).length > 1 && (
+            <>
+              , <WineTitle id={productId} />
+            </>
+          )}
+        </>
+      }
       span={6}
       aside={
         <span class={audit.drift ? "badge danger" : "badge success"}>

@@ -15,11 +15,11 @@ const wordFor = (value: string, words: Record<string, string>) => words[value] ?
  * Lists the customers who have bottles set aside, with the time at which they got them and their
  * payment deadline.
  */
-export const Holders = ({ of }: { of: string }) => (
+export const Holders = ({ of, productId }: { of: string; productId: string }) => (
   <Rows
     title={text.holders}
     span={5}
-    path={apiPath("/api/events/{id}/holders", { id: of, size: 100 })}
+    path={apiPath("/api/events/{id}/holders", { id: of, productId, size: 100 })}
     idOf={({ orderId }) => orderId}
     columns={[
       { title: text.place, cell: ({ number }) => number },
@@ -48,7 +48,6 @@ export function Entries({ of }: { of: string }) {
   return (
     <Rows
       title={text.entries}
-      span={7}
       path={apiPath("/api/events/{id}/entries", {
         id: of,
         size: 25,

@@ -1,24 +1,26 @@
-import type { SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { day, number, time } from "../../common/format";
+import { itemsOf } from "../../common/sales";
 import { Rows } from "../Rows";
 import { text } from "../text";
 import { Board } from "../Board";
 import paths from "../paths.json";
-
-export const eventLook = ({ status }: SaleEvent) =>
-  ({ SCHEDULED: "", OPEN: "success", SOLD_OUT: "warning", PAUSED: "warning", CLOSED: "ended" })[
-    status
-  ];
+import { EventState } from "./EventState";
+import { sumOf } from "./sumOf";
 
 export function EventsPage() {
   return (
     <Board
       title={text.areas.events}
       action={
-        <a class="button primary" href={paths.newEvent}>
-          {text.planEvent}
-        </a>
+        <>
+          <a class="button primary" href={paths.newEvent}>
+            {text.planEvent}
+          </a>
+          <a class="button" href={`${paths.newEvent}?kind=ballot`}>
+            {text.ballot.planEvent}
+          </a>
+        </>
       }
     >
       <Rows
@@ -33,14 +35,7 @@ export function EventsPage() {
           },
           {
             title: text.state,
-            cell: (event) => (
-              <>
-                <span class={`badge ${eventLook(event)}`}>{text.eventStates[event.status]}</span>{" "}
-                {event.missing && (
-                  <span class="badge danger">{text.missingShort({ units: event.missing })}</span>
-                )}
-              </>
-            ),
+            cell: (event) => <EventState of={event} />,
           },
           {
             title: text.opens,
@@ -48,10 +43,15 @@ export function EventsPage() {
           },
           {
             title: text.left,
-            cell: ({ remaining, quantity }) => `${number(remaining)} / ${number(quantity)}`,
+            cell: (it) =>
+              `${number(sumOf(itemsOf(it), "remaining"))} / ${number(sumOf(itemsOf(it), "quantity"))}`,
             isAmount: true,
           },
-          { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
+          {
+            title: text.inQueue,
+            cell: (it) => number(sumOf(itemsOf(it), "waiting")),
+            isAmount: true,
+          },
         ]}
         none={text.noEvents}
         isPaged

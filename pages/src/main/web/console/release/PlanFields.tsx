@@ -1,38 +1,51 @@
 import { useState } from "preact/hooks";
-import type { Wine } from "../../common/api";
 import { Field } from "../../common/Field";
-import { money, number } from "../../common/format";
+import { number } from "../../common/format";
 import { shop } from "../../common/shop";
 import { useGroups } from "../customer/groups";
-import { MoneyField } from "../MoneyField";
 import { SaleWayFields } from "../settings/WayFields";
 import { text } from "../text";
-import { bound, Check, Choice, DurationChoice, TimeField, type PlanForm } from "./planControls";
+import { BallotFields } from "./BallotFields";
+import { ItemFields, NameAndMinimum } from "./ItemFields";
+import {
+  bound,
+  boundItem,
+  Check,
+  Choice,
+  DurationChoice,
+  TimeField,
+  type PlanForm,
+} from "./planControls";
 import { Safeguards } from "./Safeguards";
 
 const WINDOWS = ["PT10M", "PT30M", "PT3H", "PT12H", "PT24H", "PT48H", "PT72H", "PT168H"];
 
 type Props = { form: PlanForm };
 
-/** The fields of a release that has not opened. Those that few releases need are folded away. */
-export const PlanFields = ({ form, wine }: Props & { wine: Wine | undefined }) => (
+/** The fields of a sale that has not opened. Those that few sales need are folded away. */
+export function PlanFields({ form }: Props) {
+  const isBallot = form.typed.kind === "BALLOT";
+  const hasSeveral = form.typed.items.length > 1;
+  return (
+    <>
+      <ItemFields form={form} />
+      {hasSeveral && <NameAndMinimum form={form} />}
+      {isBallot ? <BallotFields form={form} /> : <ReleaseFields form={form} />}
+      <details>
+        <summary>{text.plan.more({ isBallot, hasSeveral })}</summary>
+        <div class="stack">
+          {!isBallot && <Check form={form} name="waitingLine" label={text.withQueue} />}
+          <PaymentWindow form={form} />
+          {!hasSeveral && <NameAndMinimum form={form} />}
+        </div>
+      </details>
+      <WaysToPay form={form} />
+    </>
+  );
+}
+
+const ReleaseFields = ({ form }: Props) => (
   <>
-    <div class="side-by-side amounts">
-      <Field {...bound(form, "quantity")} type="number" label={text.bottles} min={1} required />
-      <Field
-        {...bound(form, "perCustomer")}
-        type="number"
-        label={text.perCustomer}
-        min={1}
-        required
-      />
-      <MoneyField
-        {...bound(form, "price")}
-        label={text.price}
-        hint={wine ? text.plan.listPrice({ price: money(wine.price) }) : text.priceHint}
-        min={1}
-      />
-    </div>
     <div class="side-by-side">
       <TimeField
         {...bound(form, "startsAt")}
@@ -47,36 +60,24 @@ export const PlanFields = ({ form, wine }: Props & { wine: Wine | undefined }) =
         required
       />
     </div>
-    <WaysToPay form={form} />
     <Safeguards form={form} />
     <EarlyAccess form={form} />
-    <details>
-      <summary>{text.plan.more}</summary>
-      <div class="stack">
-        <Check form={form} name="waitingLine" label={text.withQueue} />
-        <PaymentWindow form={form} />
-        <Field
-          {...bound(form, "name")}
-          label={text.name}
-          hint={text.plan.nameHint}
-          maxLength={200}
-        />
-      </div>
-    </details>
   </>
 );
 
 /** The fields that can still be changed when a release has opened. */
 export const OpenedFields = ({ form, quantity }: Props & { quantity: number }) => (
   <>
-    <Field
-      {...bound(form, "quantity")}
-      type="number"
-      label={text.bottles}
-      hint={text.moreBottlesHint}
-      min={Math.min(1, quantity)}
-      required
-    />
+    {form.typed.items.length === 1 && (
+      <Field
+        {...boundItem(form, 0, "quantity")}
+        type="number"
+        label={text.bottles}
+        hint={text.moreBottlesHint}
+        min={Math.min(1, quantity)}
+        required
+      />
+    )}
     <TimeField {...bound(form, "endsAt")} label={text.closes} required />
     <PaymentWindow form={form} />
     <WaysToPay form={form} />
@@ -85,7 +86,7 @@ export const OpenedFields = ({ form, quantity }: Props & { quantity: number }) =
 
 /** Lets VIP customers, or one of the merchant's groups, enter before all others. */
 function EarlyAccess({ form }: Props) {
-  const { forAllAt, groupId, firstQuantity, startsAt, endsAt } = form.typed;
+  const { forAllAt, groupId, items, startsAt, endsAt } = form.typed;
   const groups = useGroups().data;
   const [beginsOpen] = useState(!!forAllAt);
   const labelOf = (id: string) => {
@@ -102,7 +103,7 @@ function EarlyAccess({ form }: Props) {
           hint={text.forAllHint}
           min={startsAt}
           max={endsAt}
-          required={!beginsOpen && !!(groupId || firstQuantity)}
+          required={!beginsOpen && !!(groupId || items.some((it) => it.firstQuantity))}
         />
         {groups && (
           <Choice
@@ -113,7 +114,19 @@ function EarlyAccess({ form }: Props) {
             labelOf={labelOf}
           />
         )}
-        <Field {...bound(form, "firstQuantity")} type="number" label={text.firstQuantity} min={1} />
+        {items.map(({ key }, index) => (
+          <Field
+            key={key}
+            {...boundItem(form, index, "firstQuantity")}
+            type="number"
+            label={
+              items.length > 1
+                ? `${text.offer.wineNumber({ number: index + 1 })}: ${text.firstQuantity}`
+                : text.firstQuantity
+            }
+            min={1}
+          />
+        ))}
       </div>
     </details>
   );
@@ -126,8 +139,8 @@ const WaysToPay = ({ form }: Props) => (
 const PaymentWindow = ({ form }: Props) => (
   <DurationChoice
     {...bound(form, "paymentWindow")}
-    label={text.paymentWindow}
-    hint={text.paymentWindowHint}
+    label={form.typed.kind === "BALLOT" ? text.ballot.paymentWindow : text.paymentWindow}
+    hint={form.typed.kind === "BALLOT" ? text.ballot.paymentWindowHint : text.paymentWindowHint}
     none={text.shopsWindow}
     values={WINDOWS}
   />

@@ -1,5 +1,5 @@
-import { useRef, useState } from "preact/hooks";
-import type { SaleEvent, Wine } from "../../common/api";
+import { useState } from "preact/hooks";
+import type { SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { postOnce } from "../../common/postOnce";
@@ -12,97 +12,101 @@ import { Board } from "../Board";
 import { goWith } from "../Outcome";
 import paths from "../paths.json";
 import { Section } from "../Section";
-import { useFreeUnits } from "../stock/useFreeUnits";
-import { WineChoice } from "../stock/WineChoice";
 import { text } from "../text";
-import { daysAfter } from "../typedTime";
-import { changesOf, planOf, typedPlanOf, USUAL_DAYS, type TypedPlan } from "./plan";
+import { changesOf, newItem, planOf, proposedTimes, typedPlanOf, type TypedPlan } from "./plan";
 import { OpenedFields, PlanFields } from "./PlanFields";
 import { PlanPreview } from "./PlanPreview";
+import { nameOf, useWine } from "./useWine";
 
-/** Plans a release. With `?wine=` that wine is already chosen. */
-export const NewPlanPage = () => <Plan wineId={useQuery()[0].get("wine") ?? undefined} />;
+/** Plans a release, or with `?kind=ballot` a ballot. With `?wine=` that wine is already chosen. */
+export function NewPlanPage() {
+  const [query] = useQuery();
+  const kind = query.get("kind") === "ballot" ? "BALLOT" : "RELEASE";
+  const [items] = useState(() => [newItem(query.get("wine") ?? "")]);
+  return <Plan key={kind} initial={{ ...typedPlanOf(), kind, items }} />;
+}
 
 export function ChangePlanPage({ id }: { id: string }) {
   const { data: event, problem } = useLoaded(apiPath("/api/events/{id}", { id }), () => 5_000);
   if (problem || event?.status === "CLOSED") return <Board title={text.notFound} />;
   if (!event) return <main id="main" class="page" aria-busy="true" />;
   // The key resets the form when the release opens, because fewer fields can be changed then.
-  return <Plan key={event.status === "SCHEDULED"} event={event} wineId={event.productId} />;
+  return <Plan key={event.status === "SCHEDULED"} event={event} initial={typedPlanOf(event)} />;
 }
 
 /** A browser cannot point at a wrong field that is folded away. */
 const unfold = ({ target }: Event) =>
   (target as Element).closest("details")?.toggleAttribute("open", true);
 
-function Plan({ event, wineId }: { event?: SaleEvent; wineId: string | undefined }) {
-  const proposed = useRef(typedPlanOf()).current;
+function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
   const [edits, setEdits] = useState<Partial<TypedPlan>>({});
-  const [picked, setPicked] = useState<Wine>();
-  const firstWine = useLoaded(wineId && apiPath("/api/products/{id}", { id: wineId })).data;
+  const { productId } = (edits.items ?? initial.items)[0]!;
+  const wine = useWine(productId);
+  const wineBefore = useWine(event?.productId);
   const { isBusy, problem, run } = useAction();
-  const wine = picked ?? firstWine;
+  const isNamedAfterWine = wineBefore && initial.name === titleOf(wineBefore);
   const typed = {
-    ...(event ? typedPlanOf(event) : proposed),
-    ...(!event && edits.startsAt && { endsAt: daysAfter(edits.startsAt, USUAL_DAYS) }),
+    ...initial,
+    ...(!event && proposedTimes(initial.kind, edits)),
     // A release that is named after its wine follows a change of the wine.
-    ...(picked && firstWine && event?.name === titleOf(firstWine) && { name: "" }),
+    ...(isNamedAfterWine && productId !== wineBefore.id && { name: "" }),
     ...edits,
   };
   const form = {
     typed,
     change: (values: Partial<TypedPlan>) => setEdits((before) => ({ ...before, ...values })),
   };
-  const freeUnitsOf = useFreeUnits([wine]);
-  const free = wine && freeUnitsOf(wine);
-  const missing = !event && free !== undefined ? Number(typed.quantity) - free : 0;
+  const isBallot = typed.kind === "BALLOT";
+  const { planEvent, changeEvent, planNow } = isBallot ? text.ballot : text;
+  const { planned, detail } = isBallot ? text.ballot : text.plan;
   const back = event ? `${paths.events}/${event.id}` : paths.events;
 
-  const save = async (of: Wine) => {
-    const whole = {
-      ...typed,
-      productId: of.id,
-      name: typed.name.trim() || titleOf(of).slice(0, 200),
-    };
+  const save = async () => {
+    const whole = { ...typed, name: await nameOf(typed) };
     if (event) {
       await call("PATCH", apiPath("/api/events/{id}", { id: event.id }), {
         body: changesOf(event, whole),
       });
       goWith(back, text.saved);
     } else {
-      const { id } = await postOnce("/api/events", planOf(whole));
-      goWith(`${paths.events}/${id}`, text.plan.planned);
+      const { id } = await postOnce("/api/events", {
+        ...planOf(whole),
+        ...(isBallot && { kind: typed.kind }),
+      });
+      goWith(`${paths.events}/${id}`, planned);
     }
   };
   const submit = (submitted: SubmitEvent) => {
     submitted.preventDefault();
-    if (wine) void run(() => save(wine));
+    void run(save);
   };
 
-  if (event && !wine) return <main id="main" class="page" aria-busy="true" />;
+  if (event && !wineBefore) return <main id="main" class="page" aria-busy="true" />;
   return (
-    <Board title={event ? text.changeEvent : text.planEvent}>
+    <Board title={event ? changeEvent : planEvent}>
       <Section title={event?.name ?? text.plan.what} span={6}>
         <form id="plan" class="stack plan" onSubmit={submit} onInvalidCapture={unfold}>
           {event && event.status !== "SCHEDULED" ? (
             <OpenedFields form={form} quantity={event.quantity} />
           ) : (
-            <>
-              <WineChoice chosen={firstWine?.id} onChoose={setPicked} />
-              <PlanFields form={form} wine={wine} />
-            </>
+            <PlanFields form={form} />
           )}
         </form>
       </Section>
       <Section title={text.asCustomersWillSee} span={6}>
-        <div class="stack">
+        <div class="stack plan-summary">
           <PlanPreview typed={typed} wine={wine} before={event} />
-          {missing > 0 && <p class="notice warning">{text.plan.missing({ units: missing })}</p>}
-          <p class="soft">{event ? text.plan.changeDetail : text.plan.detail}</p>
-          <Failure of={problem} />
+          <p class="soft">{event ? text.plan.changeDetail : detail}</p>
+          {problem?.errors?.some(({ field }) => field === "ballot.usesBeacon") ? (
+            <p class="notice danger" role="alert">
+              {text.ballot.hasNoBeacon}
+            </p>
+          ) : (
+            <Failure of={problem} />
+          )}
           <div class="row">
             <button class="button primary large" form="plan" aria-disabled={isBusy}>
-              {event ? text.save : text.planNow}
+              {event ? text.save : planNow}
             </button>
             <a href={back}>{text.keep}</a>
           </div>

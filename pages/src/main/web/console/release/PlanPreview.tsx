@@ -1,9 +1,10 @@
 import type { SaleEvent, Wine } from "../../common/api";
 import { ReleaseBanner } from "../../common/ReleaseBanner";
 import { Tiers, WhoMayEnter } from "../../common/releaseConditions";
+import { itemsOf } from "../../common/sales";
 import { messages } from "../../messages";
 import { text } from "../text";
-import { planOf, type TypedPlan } from "./plan";
+import { itemOf, planOf, type TypedPlan } from "./plan";
 
 type Props = { typed: TypedPlan; wine: Wine | undefined; before: SaleEvent | undefined };
 
@@ -11,17 +12,30 @@ const RemindMe = () => <span class="button">{messages.release.remindMe({ isSet: 
 
 /** Shows a plan with the components that the storefront shows it with. */
 export function PlanPreview({ typed, wine, before }: Props) {
-  if (!wine || !typed.quantity || !typed.startsAt || !typed.endsAt) {
+  const { startsAt, endsAt, entriesUntil, listClosesAt, drawAt } = typed;
+  const lacksTime =
+    !startsAt || !endsAt || (typed.kind === "BALLOT" && !(entriesUntil && listClosesAt && drawAt));
+  if (!wine || !typed.items[0]!.quantity || lacksTime) {
     return <p class="release-preview empty soft">{text.plan.noPreview}</p>;
   }
-  const plan = planOf(typed, before);
-  const taken = before ? before.quantity - before.remaining : 0;
+  const plan = planOf(typed, before, false);
+  const status = before?.status ?? "SCHEDULED";
+  const items = typed.items
+    .filter((it) => it.productId && it.quantity)
+    .map(itemOf)
+    .map((item) => {
+      const stored = before && itemsOf(before).find((it) => it.productId === item.productId);
+      const taken = stored ? stored.quantity - stored.remaining : 0;
+      return { ...item, status, remaining: Math.max(0, item.quantity - taken), waiting: 0 };
+    });
   const event = {
     ...plan,
+    ...items[0]!,
     id: "",
-    status: before?.status ?? "SCHEDULED",
-    remaining: Math.max(0, plan.quantity - taken),
-    waiting: 0,
+    now: plan.startsAt,
+    kind: typed.kind,
+    items,
+    ballot: plan.ballot && { stage: "PLANNED", entries: 0, ...before?.ballot, ...plan.ballot },
   } as SaleEvent;
   return (
     <div class="release-preview stack" inert>

@@ -53,16 +53,26 @@ export function Safeguards({ form }: { form: PlanForm }) {
             none={words.lastSecond}
             values={LOTTERIES}
           />
-          <TimeField
-            {...bound(form, "confirmedBefore")}
-            label={words.confirmedBefore}
-            hint={words.confirmedHint}
-            max={typed.endsAt}
-          />
-          <Check form={form} name="boughtBefore" label={words.boughtBefore} />
-          <Check form={form} name="reviewed" label={words.reviewed} />
+          <AccountSafeguards form={form} />
         </div>
       </details>
+    </>
+  );
+}
+
+/** The safeguards against many accounts, which a ballot has, too. */
+export function AccountSafeguards({ form }: { form: PlanForm }) {
+  const words = text.safeguards;
+  return (
+    <>
+      <TimeField
+        {...bound(form, "confirmedBefore")}
+        label={words.confirmedBefore}
+        hint={words.confirmedHint}
+        max={form.typed.endsAt}
+      />
+      <Check form={form} name="boughtBefore" label={words.boughtBefore} />
+      <Check form={form} name="reviewed" label={words.reviewed} />
     </>
   );
 }

@@ -1,9 +1,9 @@
-import type { SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field } from "../../common/Field";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
+import type { EventItem } from "../api";
 import { OrderLink } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
@@ -14,13 +14,15 @@ import { CustomerLink } from "../customer/CustomerLink";
  * Lists the customers who asked for more bottles. After the sale's end, staff can grant the wishes
  * that are still open.
  */
-export function Wishes({ event }: { event: SaleEvent }) {
-  const wine = useLoaded(apiPath("/api/products/{id}", { id: event.productId }), () => 5_000);
+export function Wishes({ of, item }: { of: string; item: EventItem }) {
+  const { productId } = item;
+  const wine = useLoaded(apiPath("/api/products/{id}", { id: productId }), () => 5_000);
   const left = wine.data?.available;
   return (
     <Rows
       title={text.wishes}
-      path={apiPath("/api/events/{id}/wishes", { id: event.id, size: 100 })}
+      span={7}
+      path={apiPath("/api/events/{id}/wishes", { id: of, productId, size: 100 })}
       idOf={({ id }) => id}
       columns={[
         { title: text.since, cell: ({ wishedAt }) => <Since at={wishedAt} /> },
@@ -33,8 +35,8 @@ export function Wishes({ event }: { event: SaleEvent }) {
             orderId ? (
               <OrderLink id={orderId} />
             ) : (
-              event.status === "CLOSED" &&
-              !event.calledOff && (
+              item.status === "CLOSED" &&
+              !item.calledOff && (
                 <ConfirmButton
                   label={text.grant}
                   title={text.grantTitle}
@@ -45,7 +47,8 @@ export function Wishes({ event }: { event: SaleEvent }) {
                       await call(
                         "POST",
                         apiPath("/api/events/{id}/wishes/{wishId}/grant", {
-                          id: event.id,
+                          id: of,
+                          productId,
                           wishId: id,
                         }),
                         { body },
@@ -71,7 +74,7 @@ export function Wishes({ event }: { event: SaleEvent }) {
       ]}
       none={text.noWishes}
       aside={
-        event.status === "CLOSED" &&
+        item.status === "CLOSED" &&
         left !== undefined && <span class="soft">{text.forSale({ units: left })}</span>
       }
     />

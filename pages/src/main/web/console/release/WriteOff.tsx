@@ -4,8 +4,10 @@ import { postOnce } from "../../common/postOnce";
 import { Action } from "../Action";
 import { text } from "../text";
 
+type Props = { of: string; productId: string; reload: () => Promise<unknown> };
+
 /** Takes broken bottles out of a release or an allocation, and out of the stock. */
-export const WriteOff = ({ of, reload }: { of: string; reload: () => Promise<unknown> }) => (
+export const WriteOff = ({ of, productId, reload }: Props) => (
   <Action
     title={text.writeOff.title}
     button={text.writeOff.button}
@@ -13,7 +15,7 @@ export const WriteOff = ({ of, reload }: { of: string; reload: () => Promise<unk
     isDangerous
     isCumulative
     action={async ({ broken, reason }: Fields<"broken" | "reason">) => {
-      await postOnce(apiPath("/api/events/{id}/write-offs", { id: of }), {
+      await postOnce(apiPath("/api/events/{id}/write-offs", { id: of, productId }), {
         quantity: Number(broken),
         reason,
       });

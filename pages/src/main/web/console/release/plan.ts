@@ -1,33 +1,65 @@
 import type { Api, SaleEvent } from "../../common/api";
+import { itemsOf } from "../../common/sales";
+import type { EventItem } from "../api";
 import { amountOf, typedAmount } from "../MoneyField";
 import { daysAfter, eveningIn, instantOf, minuteOf } from "../typedTime";
 
-/** A release lasts this long unless the merchant chooses its end. */
-export const USUAL_DAYS = 7;
+export type Kind = "RELEASE" | "ALLOCATION" | "BALLOT";
 
-/** The values of the form that plans a release. */
+/** The values of the form that plans a release, an allocation or a ballot. */
 export type TypedPlan = ReturnType<typeof typedPlanOf>;
+export type TypedItem = ReturnType<typeof typedItemOf>;
 
-/** Returns the form's values for a release, or those that are proposed for a new one. */
+/** @param key identifies the item's fields. A stored item has the id of its wine. */
+const typedItemOf = (key: string, item: Partial<EventItem>) => ({
+  key,
+  productId: item.productId ?? "",
+  quantity: String(item.quantity ?? ""),
+  perCustomer: String(item.perCustomer ?? 1),
+  price: typedAmount(item.price),
+  firstQuantity: String(item.tiers?.[0]?.quantity ?? ""),
+});
+
+let itemsAdded = 0;
+
+export const newItem = (productId = "") => typedItemOf(String(itemsAdded++), { productId });
+
+/** Proposes the times that the merchant has not typed. Each follows the one before it. */
+export function proposedTimes(kind: Kind, typed: Partial<Record<Time, string>>) {
+  const startsAt = typed.startsAt || eveningIn(3);
+  const entriesUntil = typed.entriesUntil || daysAfter(startsAt, 7);
+  const listClosesAt = typed.listClosesAt || daysAfter(entriesUntil, 1);
+  const drawAt = typed.drawAt || daysAfter(listClosesAt, 1);
+  const endsAt = daysAfter(kind === "BALLOT" ? drawAt : startsAt, 7);
+  return { startsAt, entriesUntil, listClosesAt, drawAt, endsAt };
+}
+
+type Time = "startsAt" | "entriesUntil" | "listClosesAt" | "drawAt";
+
+const typedTime = (at: string | undefined) => (at ? minuteOf(at) : "");
+
+/** Returns the form's values for a sale, or those with which a new one begins. */
 export function typedPlanOf(event?: SaleEvent) {
-  const { tiers = [], safeguards = {} }: Partial<SaleEvent> = event ?? {};
-  const startsAt = event ? minuteOf(event.startsAt) : eveningIn(3);
+  const { tiers = [], safeguards = {}, ballot }: Partial<SaleEvent> = event ?? {};
   return {
+    kind: (event?.kind ?? "RELEASE") as Kind,
     name: event?.name ?? "",
-    productId: event?.productId ?? "",
-    quantity: String(event?.quantity ?? ""),
-    perCustomer: String(event?.perCustomer ?? 1),
-    price: typedAmount(event?.price),
-    startsAt,
-    endsAt: event ? minuteOf(event.endsAt) : daysAfter(startsAt, USUAL_DAYS),
+    items: event ? itemsOf(event).map((it) => typedItemOf(it.productId, it)) : [newItem()],
+    minimumBottles: String(event?.minimumBottles || ""),
+    startsAt: typedTime(event?.startsAt),
+    entriesUntil: typedTime(ballot?.entriesUntil),
+    listClosesAt: typedTime(ballot?.listClosesAt),
+    drawAt: typedTime(ballot?.drawAt),
+    endsAt: typedTime(event?.endsAt),
+    winsMax: String(ballot?.winsMax ?? ""),
+    usesBeacon: !ballot || !!ballot.beacon,
     waitingLine: event?.waitingLine ?? true,
     paymentWindow: event?.paymentWindow ?? "",
     waysToPay: event?.waysToPay ?? [],
     forAllAt: tiers.length > 1 ? minuteOf(tiers.at(-1)!.opensAt) : "",
     groupId: tiers[0]?.groupId ?? "",
-    firstQuantity: String(tiers[0]?.quantity ?? ""),
     lotteryWindow: safeguards.lotteryWindow ?? "",
-    confirmedBefore: safeguards.confirmedBefore ? minuteOf(safeguards.confirmedBefore) : "",
+    confirmedBefore: typedTime(safeguards.confirmedBefore),
     boughtBefore: !!safeguards.boughtBefore,
     reviewed: !!safeguards.reviewed,
   };
@@ -41,28 +73,62 @@ const instantOr = (stored: string | undefined, typed: string) =>
  * Converts the form's values to those of the API.
  *
  * @param before the release that is being changed
+ * @param listsItems false for the API's short form, which has the fields of the only wine on top
  */
-export function planOf(typed: TypedPlan, before?: SaleEvent) {
+export function planOf(typed: TypedPlan, before?: SaleEvent, listsItems = typed.items.length > 1) {
   const startsAt = instantOr(before?.startsAt, typed.startsAt);
+  const tiers = typed.items.map((item) =>
+    tiersOf(typed, item, startsAt, storedTiers(item, before)),
+  );
+  const items = typed.items.map((item, index) => ({
+    ...itemOf(item),
+    tiers: tiers[index]?.map(({ quantity, perCustomer }) => ({ quantity, perCustomer })),
+  }));
   return {
     name: typed.name,
-    productId: typed.productId,
-    quantity: Number(typed.quantity),
-    perCustomer: Number(typed.perCustomer),
-    price: typed.price ? amountOf(typed.price) : undefined,
+    ...(listsItems ? { items } : itemOf(typed.items[0]!)),
+    minimumBottles: Number(typed.minimumBottles),
     startsAt,
     endsAt: instantOr(before?.endsAt, typed.endsAt),
-    waitingLine: typed.waitingLine,
+    waitingLine: typed.kind === "RELEASE" && typed.waitingLine,
     paymentWindow: typed.paymentWindow || undefined,
     waysToPay: typed.waysToPay.length > 0 ? typed.waysToPay : undefined,
-    tiers: tiersOf(typed, startsAt, before?.tiers),
+    tiers: listsItems ? tiers[0]?.map(withoutLimits) : tiers[0],
+    ballot: typed.kind === "BALLOT" ? ballotOf(typed, before?.ballot) : undefined,
     safeguards: safeguardsOf(typed, before?.safeguards),
   };
 }
 
+export const itemOf = ({ productId, quantity, perCustomer, price }: TypedItem) => ({
+  productId,
+  quantity: Number(quantity),
+  perCustomer: Number(perCustomer),
+  price: price ? amountOf(price) : undefined,
+});
+
+const ballotOf = (typed: TypedPlan, before: SaleEvent["ballot"]) => ({
+  entriesUntil: instantOr(before?.entriesUntil, typed.entriesUntil),
+  listClosesAt: instantOr(before?.listClosesAt, typed.listClosesAt),
+  drawAt: instantOr(before?.drawAt, typed.drawAt),
+  winsMax: typed.winsMax && typed.items.length > 1 ? Number(typed.winsMax) : undefined,
+  usesBeacon: typed.usesBeacon,
+});
+
+/** Returns the part of a tier that all wines of an offer share. */
+const withoutLimits = ({ grade, groupId, opensAt }: Api["Tier"]) => ({
+  ...(grade && { grade }),
+  ...(groupId && { groupId }),
+  opensAt,
+});
+
+const storedTiers = ({ key }: TypedItem, event: SaleEvent | undefined) =>
+  event &&
+  (itemsOf(event).find((it) => it.productId === key)?.tiers ?? event.tiers?.map(withoutLimits));
+
 /** The API allows more tiers and limits than the form has fields for. They are kept. */
 function tiersOf(
-  { forAllAt, groupId, firstQuantity }: TypedPlan,
+  { forAllAt, groupId }: TypedPlan,
+  { firstQuantity }: TypedItem,
   startsAt: string,
   before: Api["Tier"][] = [],
 ): Api["Tier"][] | undefined {
@@ -99,10 +165,13 @@ function safeguardsOf(
 
 /** Returns only what was changed, with null for what was removed. */
 export function changesOf(event: SaleEvent, typed: TypedPlan): Api["EventChange"] {
-  const before: Record<string, unknown> = planOf(typedPlanOf(event), event);
-  return Object.fromEntries(
-    Object.entries(planOf(typed, event))
-      .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]))
-      .map(([name, value]) => [name, value ?? null]),
+  const listsItems = itemsOf(event).length > 1 || typed.items.length > 1;
+  const before: Record<string, unknown> = planOf(typedPlanOf(event), event, listsItems);
+  const after: Record<string, unknown> = planOf(typed, event, listsItems);
+  const changed = Object.keys(after).filter(
+    (name) => JSON.stringify(after[name]) !== JSON.stringify(before[name]),
   );
+  // New tiers would replace the limits that the wines have in them.
+  if (listsItems && changed.includes("tiers")) changed.push("items");
+  return Object.fromEntries(changed.map((name) => [name, after[name] ?? null]));
 }

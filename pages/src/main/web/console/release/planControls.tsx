@@ -2,7 +2,7 @@ import type { ComponentProps } from "preact";
 import { useId } from "preact/hooks";
 import { Field } from "../../common/Field";
 import { duration, secondsOf } from "../../common/format";
-import type { TypedPlan } from "./plan";
+import type { TypedItem, TypedPlan } from "./plan";
 
 export type PlanForm = { typed: TypedPlan; change: (values: Partial<TypedPlan>) => void };
 
@@ -16,6 +16,20 @@ export const bound = ({ typed, change }: PlanForm, name: NameOf<string>) => ({
   value: typed[name],
   onInput: (event: { currentTarget: { value: string } }) =>
     change({ [name]: event.currentTarget.value }),
+});
+
+export const changeItem = (
+  { typed, change }: PlanForm,
+  index: number,
+  values: Partial<TypedItem>,
+) => change({ items: typed.items.map((it, at) => (at === index ? { ...it, ...values } : it)) });
+
+/** Returns the attributes that tie a field to a value of one wine. */
+export const boundItem = (form: PlanForm, index: number, name: keyof TypedItem) => ({
+  name,
+  value: form.typed.items[index]![name],
+  onInput: (event: { currentTarget: { value: string } }) =>
+    changeItem(form, index, { [name]: event.currentTarget.value }),
 });
 
 /** Without `max`, browsers let a year have six digits. */

@@ -15,13 +15,19 @@ import { useFreeUnits } from "./useFreeUnits";
  * selected until they choose one, and a later search does not change that choice.
  *
  * @param chosen the id of the sale's current wine
+ * @param suffix of the ids, if a form has several of these fields
+ * @param taken the ids of wines that cannot be chosen
  */
 export function WineChoice({
   chosen,
+  suffix = "",
+  taken = [],
   isOptional,
   onChoose,
 }: {
   chosen: string | undefined;
+  suffix?: string;
+  taken?: string[];
   isOptional?: boolean;
   onChoose?: (wine: Wine | undefined) => void;
 }) {
@@ -54,12 +60,12 @@ export function WineChoice({
         onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
       />
       <div class="field">
-        <label for="productId">{text.wine}</label>
+        <label for={`productId${suffix}`}>{text.wine}</label>
         <select
           class="input"
-          id="productId"
+          id={`productId${suffix}`}
           name="productId"
-          aria-describedby="chosen-wine"
+          aria-describedby={`chosen-wine${suffix}`}
           required={!isOptional}
           value={current?.id ?? ""}
           onChange={({ currentTarget }) => {
@@ -72,13 +78,13 @@ export function WineChoice({
             {text.chooseWine({ count: total })}
           </option>
           {wines.map((wine) => (
-            <option key={wine.id} value={wine.id}>
+            <option key={wine.id} value={wine.id} disabled={taken.includes(wine.id)}>
               {[titleOf(wine), money(wine.price), wine.sku].filter(Boolean).join(" · ")}
             </option>
           ))}
         </select>
         {/* A narrow list cuts off the end of the title, which has the vintage and the size. */}
-        <p class="hint" id="chosen-wine">
+        <p class="hint" id={`chosen-wine${suffix}`}>
           {current &&
             [
               titleOf(current),

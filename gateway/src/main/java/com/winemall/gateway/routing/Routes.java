@@ -77,7 +77,7 @@ class Routes {
         add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports/**");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/open", EVENT + "/close");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/pause", EVENT + "/resume");
-        add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**");
+        add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**", EVENT + "/related-entries");
         add(NOTIFICATION_SERVICE, ORDINARY, EVENT + "/reminder", "/api/release-reminders");
         add(NOTIFICATION_SERVICE, OPERATIONS, "/api/announcements/**", "/api/webhooks/**");
         add(ORDER_SERVICE, LOGS, EVENT + "/lots", EVENT + "/admissions");

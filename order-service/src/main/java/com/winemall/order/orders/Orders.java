@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Stored orders. Only [OrderBatches] locks and writes them.
@@ -77,6 +78,9 @@ public interface Orders {
 
     /// Returns the addresses of a customer's orders, the newest order first.
     List<Delivery> deliveriesOf(CustomerId customer);
+
+    /// Returns the addresses of the orders of these customers, in no particular order.
+    Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers);
 
     /// Returns the statuses of the orders that are under way, or have changed since a time.
     ///

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What protects a release against scripts, and against people with many accounts.
@@ -212,8 +213,81 @@ class SafeguardsIT {
         await().until(() -> isHeld(first) && isHeld(second));
     }
 
+    @Test
+    void the_entrants_of_a_ballot_are_compared_by_their_mailboxes_and_their_earlier_orders() {
+        var spring = merchant.opened(plan().safeguard("reviewed", true));
+        var autumn = merchant.opened(plan().safeguard("reviewed", true));
+        var people = Stream.of("a", "a", "b", "c", "d").map(this::withMailbox).toList();
+        buy(spring, people.get(0), "010-1111-1111", "1 Vine Road", "visa");
+        buy(autumn, people.get(2), "010-2222-2222", "2 Vine Road", "visa");
+        buy(spring, people.get(3), "+82 10 2222 2222", "2, vine road", "amex");
+        var ballot = openBallot();
+        people.forEach(it -> enter(ballot, it).expect(202));
+        var path = "/api/events/" + ballot;
+
+        await().untilAsserted(() -> assertThat(related(ballot, "").findValuesAsString("groupSize")).containsExactly("4", "4", "4", "4"));
+        assertThat(related(ballot, "").at("/content/0/shared").toString())
+                .isEqualTo("[\"MAILBOX\",\"PHONE\",\"ADDRESS\",\"CARD\"]");
+
+        people.get(1).delete(path + "/entries/me").expect(204);
+        shop.admin.put(path + "/exclusions/" + people.get(4).id(), "{}").expect(204);
+
+        var second = related(ballot, "?size=2&page=1");
+        assertThat(second.findValuesAsString("groupSize")).containsExactly("3", "1");
+        assertThat(second.at("/content/1").has("excludedBy")).isTrue();
+        shop.admin.get(path + "/reviews").expect(200);
+        people.get(0).get(path + "/related-entries").expect(403);
+        shop.admin.get("/api/events/" + spring + "/related-entries").expect(404);
+        shop.admin.post(path + "/cancellation", "{\"message\":\"Corked.\"}").expect(200);
+    }
+
+    @Test
+    @Tag("nightly")
+    void related_entries_are_found_among_200_000() {
+        var ballot = openBallot();
+        jdbc.sql(
+                        """
+                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox, entered_at)
+                        select ?, gen_random_uuid(), n::text, '{1}', false, md5((n % 190000)::text), now()
+                        from generate_series(1, 200000) as n
+                        """)
+                .param(ballot.value())
+                .update();
+
+        var page = related(ballot, "?size=100&page=199");
+        jdbc.sql("delete from ballot_entry where offer_id = ?").param(ballot.value()).update();
+        merchant.command(ballot, "close").expect(200);
+
+        assertThat(page.at("/page/totalElements").asInt()).isEqualTo(20_000);
+        assertThat(page.at("/content/99/group").asInt()).isEqualTo(10_000);
+    }
+
+    private JsonNode related(SaleId ballot, String query) {
+        return shop.admin.get("/api/events/" + ballot + "/related-entries" + query).expect(200).body();
+    }
+
+    private SaleId openBallot() {
+        var now = Instant.now();
+        var body =
+                """
+                {"kind":"BALLOT","name":"Winter","productId":"%s","quantity":6,"startsAt":"%s","endsAt":"%s",
+                 "ballot":{"entriesUntil":"%s","drawAt":"%s","usesBeacon":false}}
+                """
+                        .formatted(merchant.wine, now, now.plusSeconds(30_000), now.plusSeconds(10_000), now.plusSeconds(20_000));
+        var ballot = new SaleId(UUID.fromString(shop.admin.post("/api/events", body).expect(201).text("id")));
+        merchant.awaitStatus(ballot, "OPEN");
+        return ballot;
+    }
+
+    private Client withMailbox(String mailbox) {
+        return Client.newPerson(port, id -> TestTokens.withMailbox(id, mailbox));
+    }
+
     private OrderId buy(SaleId event, String mailbox, String phone, String street, String card) {
-        var customer = Client.newPerson(port, id -> TestTokens.withMailbox(id, mailbox));
+        return buy(event, withMailbox(mailbox), phone, street, card);
+    }
+
+    private OrderId buy(SaleId event, Client customer, String phone, String street, String card) {
         var order =
                 acceptedOf(
                         customer,

@@ -15,6 +15,8 @@ import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import reactor.core.publisher.Mono;
 
 /// One allocation of the [FakeShop]: six bottles of Almaviva. Addresses at example.com have
@@ -37,7 +39,11 @@ final class FakeAllocations {
     /// The merchant's words. They are empty until the allocation is called off.
     private volatile String calledOff = "";
 
+    /// The allocation has six bottles of each.
+    volatile List<String> wines = List.of(FakeShop.ALMAVIVA);
+
     void open() {
+        wines = List.of(FakeShop.ALMAVIVA);
         calledOff = "";
         received.clear();
         own.clear();
@@ -101,7 +107,7 @@ final class FakeAllocations {
                 .GET("/api/allocations/" + ID, _ -> json(allocation()))
                 .GET(EVENT + "/allocations", _ -> json(list))
                 .PUT(EVENT + "/allocations", this::replace)
-                .POST(EVENT + "/allocations/columns", _ -> FakeColumns.of("email", "quantity"))
+                .POST(EVENT + "/allocations/columns", _ -> wines.size() == 1 ? FakeColumns.of("email", "quantity") : FakeColumns.of("email", "quantity", "quantity2"))
                 .POST(EVENT + "/allocations/preview", FakeAllocations::preview)
                 .GET(
                         EVENT + "/allocations/suggestion",
@@ -119,7 +125,7 @@ final class FakeAllocations {
                                                                 "kim",
                                                                 "quantity",
                                                                 6,
-                                                                "spent",
+                                                                "quantities", List.of(6), "spent",
                                                                 900_000)))))
                 .POST(
                         EVENT + "/allocations/grants",
@@ -181,7 +187,7 @@ final class FakeAllocations {
                 });
     }
 
-    private Map<String, Object> callOffProgress() {
+    Map<String, Object> callOffProgress() {
         return Map.of(
                 "message",
                 calledOff,
@@ -208,6 +214,7 @@ final class FakeAllocations {
         Map<String, Object> event = new HashMap<>(allocation());
         event.remove("leftover");
         event.remove("totals");
+        event.remove("items");
         event.putAll(
                 Map.of(
                         "kind", "ALLOCATION",
@@ -224,7 +231,14 @@ final class FakeAllocations {
     }
 
     private Map<String, Object> allocation() {
-        int listed = list.stream().mapToInt(row -> (int) row.get("quantity")).sum();
+        var items = IntStream.range(0, wines.size()).mapToObj(this::item).toList();
+        var allocation = new HashMap<>(items.getFirst());
+        allocation.putAll(Map.of("id", ID, "name", "Spring", "startsAt", "2099-11-27T09:00:00Z", "endsAt", ENDS_AT, "items", items));
+        return allocation;
+    }
+
+    private Map<String, Object> item(int index) {
+        int listed = list.stream().mapToInt(row -> (int) FakeShop.list(row, "items").get(index).get("quantity")).sum();
         var totals =
                 Map.of(
                         "customers",
@@ -243,19 +257,7 @@ final class FakeAllocations {
                         0,
                         "free",
                         6 - listed);
-        return Map.of(
-                "id",
-                ID,
-                "name",
-                "Spring",
-                "productId",
-                FakeShop.ALMAVIVA,
-                "quantity",
-                6,
-                "startsAt",
-                "2099-11-27T09:00:00Z",
-                "endsAt",
-                ENDS_AT,
+        return Map.of("productId", wines.get(index), "quantity", 6,
                 "leftover",
                 Map.of("to", "STAFF"),
                 "status",
@@ -276,11 +278,18 @@ final class FakeAllocations {
 
     private static Map<String, Object> row(String line) {
         var cells = line.split("\t", -1);
-        return Map.of("email", cells[0], "quantity", Integer.valueOf(cells[1]));
+        var quantities = quantities(cells);
+        return quantities.size() == 1 ? Map.of("email", cells[0], "quantity", quantities.getFirst()) : Map.of("email", cells[0], "quantities", quantities);
+    }
+
+    private static List<Integer> quantities(String[] cells) {
+        return Stream.of(cells).skip(1).filter(it -> it.matches("\\d+")).map(Integer::valueOf).toList();
     }
 
     private static Map<String, Object> listed(Map<String, Object> row) {
-        var share = share(row.get("quantity"));
+        List<?> quantities = row.get("quantities") instanceof List<?> all ? all : List.of(row.get("quantity"));
+        var share = share(quantities.getFirst());
+        share.put("items", quantities.stream().map(FakeAllocations::share).toList());
         share.putAll(member(FakeShop.text(row, "email")));
         return share;
     }
@@ -294,7 +303,7 @@ final class FakeAllocations {
                 .flatMap(file -> {
                     List<Map<String, Object>> rows = new ArrayList<>();
                     for (var line : file.lines().filter(it -> it.contains("@")).toList()) {
-                        var cells = line.split("[\t,]", -1);
+                        var cells = line.split(line.contains("\t") ? "\t" : ",", -1);
                         var row =
                                 new HashMap<>(
                                         cells[0].endsWith("@example.com")
@@ -304,7 +313,7 @@ final class FakeAllocations {
                         row.putAll(
                                 Map.of(
                                         "row",
-                                        rows.size() + 1,
+                                        rows.size() + 1, "quantities", quantities(cells),
                                         "quantity",
                                         Integer.valueOf(cells[1])));
                         rows.add(row);

@@ -224,6 +224,13 @@ final class FakeConsole {
         Map<String, Object> added = new HashMap<>(body);
         added.remove("restock");
         added.remove("leftover");
+        if (path.equals("/api/events")) {
+            // These fields have another form in the answer.
+            added.keySet().removeAll(List.of("items", "ballot"));
+            if (body.containsKey("items")) {
+                added.putAll(FakeShop.list(body, "items").getFirst());
+            }
+        }
         answers.lists().computeIfAbsent(path, _ -> new CopyOnWriteArrayList<>()).add(added);
         return added;
     }

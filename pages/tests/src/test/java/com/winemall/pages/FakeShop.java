@@ -150,6 +150,7 @@ final class FakeShop {
     final FakeAllocations allocations = new FakeAllocations();
     final FakeDeliveries deliveries = new FakeDeliveries(this);
     final FakeAnnouncements announcements = new FakeAnnouncements();
+    final FakeRelatedEntries relatedEntries = new FakeRelatedEntries();
     final FakeConsole console = new FakeConsole();
     final FakeSettings settings = new FakeSettings();
     final FakeOffice office = new FakeOffice();
@@ -265,6 +266,7 @@ final class FakeShop {
                         campaigns,
                         subscribed,
                         releases.related,
+                        relatedEntries.excluded,
                         photos.received,
                         deliveries.earlier,
                         deliveries.atCouponMinimum,
@@ -435,6 +437,7 @@ final class FakeShop {
                 .add(deliveries.routes())
                 .add(office.routes())
                 .add(webhooks.routes())
+                .add(relatedEntries.routes())
                 .add(wineImports.routes())
                 .add(FakeReports.routes())
                 .add(opening.routes())

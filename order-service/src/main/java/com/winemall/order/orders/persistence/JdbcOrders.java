@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.ArrayList;
+import com.winemall.order.orders.core.Fulfilment;
 import org.springframework.stereotype.Repository;
 
 /// Orders in PostgreSQL, one statement for a whole batch.
@@ -194,6 +198,30 @@ class JdbcOrders implements Orders {
                             wanted.note());
                 })
                 .list();
+    }
+
+    @Override
+    public Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers) {
+        Map<CustomerId, List<Fulfilment.Address>> addresses = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select customer, fulfilment
+                        from unnest(:customers::uuid[]) as wanted (customer)
+                        cross join lateral (
+                            select distinct fulfilment
+                            from customer_order
+                            where customer_id = customer and fulfilment ->> 'type' = 'DELIVERY'
+                        ) as delivery
+                        """)
+                .param("customers", texts(customers, CustomerId::value))
+                .query(row -> {
+                    var customer = new CustomerId(row.getObject("customer", UUID.class));
+                    var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
+                    addresses
+                            .computeIfAbsent(customer, _ -> new ArrayList<>())
+                            .add(Objects.requireNonNull(wanted.address()));
+                });
+        return addresses;
     }
 
     @Override

@@ -3,10 +3,6 @@ package com.winemall.order.sales.review;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.Order;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,42 +19,15 @@ record RelatedOrders(Set<Trait> shared, List<Reviews.Row> rows) {
     ///
     /// @param orders of all rows
     static List<RelatedOrders> among(List<Reviews.Row> rows, Map<OrderId, Order> orders) {
-        Map<Map.Entry<Trait, String>, List<Reviews.Row>> byValue = new HashMap<>();
+        var relations = new Relations<Reviews.Row>();
         for (var row : rows) {
-            row.traits()
-                    .forEach((trait, value) ->
-                            byValue.computeIfAbsent(Map.entry(trait, value), _ -> new ArrayList<>())
-                                    .add(row));
+            int member = relations.add(row);
+            row.traits().forEach((trait, value) -> relations.note(member, trait, value));
         }
-        Set<Reviews.Row> grouped = new HashSet<>();
-        List<RelatedOrders> groups = new ArrayList<>();
-        for (var row : rows) {
-            if (grouped.add(row)) {
-                groups.add(around(row, byValue, grouped));
-            }
-        }
-        return groups.stream().filter(group -> group.concernsStaff(orders)).toList();
-    }
-
-    /// A breadth-first search. It takes each value out of `byValue`, so that it is followed once.
-    private static RelatedOrders around(
-            Reviews.Row first,
-            Map<Map.Entry<Trait, String>, List<Reviews.Row>> byValue,
-            Set<Reviews.Row> grouped) {
-        Set<Trait> shared = EnumSet.noneOf(Trait.class);
-        List<Reviews.Row> members = new ArrayList<>(List.of(first));
-        for (int i = 0; i < members.size(); i++) {
-            members.get(i)
-                    .traits()
-                    .forEach((trait, value) -> {
-                        var same = byValue.remove(Map.entry(trait, value));
-                        if (same != null && same.size() > 1) {
-                            shared.add(trait);
-                            same.stream().filter(grouped::add).forEach(members::add);
-                        }
-                    });
-        }
-        return new RelatedOrders(shared, members);
+        return relations.groups(_ -> true).stream()
+                .map(group -> new RelatedOrders(group.shared(), group.members()))
+                .filter(group -> group.concernsStaff(orders))
+                .toList();
     }
 
     private boolean concernsStaff(Map<OrderId, Order> orders) {

@@ -63,7 +63,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
     private boolean isReviewed(Order order) {
         var event = order.saleId();
         return event != null
-                && events.findRelease(event)
+                && events.find(event)
                         .filter(it -> it.plan().safeguards().reviewed() != null)
                         .isPresent();
     }
@@ -158,7 +158,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
                                            order by due_at
                                            limit :max
                                            for update skip locked)
-                        returning order_id, sale_id, card_is_known, revision
+                        returning order_id, card_is_known, revision
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
@@ -166,7 +166,6 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
                 .query((row, _) ->
                         new Due(
                                 new OrderId(row.getObject("order_id", UUID.class)),
-                                new SaleId(row.getObject("sale_id", UUID.class)),
                                 row.getBoolean("card_is_known"),
                                 row.getLong("revision")))
                 .list();
@@ -177,7 +176,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
         jdbc.sql(
                         "update order_review set card = :card, card_is_known = true where order_id = :order")
                 .param("order", due.orderId().value())
-                .param("card", fingerprint == null ? null : Trait.hash(due.saleId(), fingerprint))
+                .param("card", fingerprint == null ? null : Trait.cardOf(fingerprint))
                 .update();
     }
 
@@ -247,7 +246,7 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
         return List.of(OldRows.in("order_review", "created_at < :before", KEPT_FOR));
     }
 
-    record Due(OrderId orderId, SaleId saleId, boolean isCardKnown, long revision) {}
+    record Due(OrderId orderId, boolean isCardKnown, long revision) {}
 
     /// @param traits hashes, which can only be compared
     /// @param clearedBy the name of a member of staff

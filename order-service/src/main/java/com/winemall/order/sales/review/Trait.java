@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What the orders of different customers may have in common.
+/// What the orders or entries of different customers may have in common.
 enum Trait {
     MAILBOX,
     PHONE,
@@ -45,6 +45,12 @@ enum Trait {
                 Normalizer.normalize(text, Normalizer.Form.NFKD)
                         .replaceAll("[^\\p{L}\\p{N}]", "")
                         .toLowerCase(Locale.ROOT));
+    }
+
+    /// This hash is the same in all sales, so that a ballot can compare the cards of earlier ones.
+    /// Unlike a phone number, the provider's fingerprint cannot be guessed.
+    static String cardOf(String fingerprint) {
+        return HexFormat.of().formatHex(Sha256.of(fingerprint));
     }
 
     static String hash(SaleId event, String value) {

@@ -1,0 +1,86 @@
+import { number } from "../../common/format";
+import { itemsOf } from "../../common/sales";
+import type { AllocationItem, ListedShare } from "../api";
+import { Table } from "../Board";
+import { OrderLink } from "../order/OrdersPage";
+import { WineTitle } from "../release/ItemTable";
+import { text } from "../text";
+
+const COLUMNS = ["quantity", "taken", "wished", "granted", "given"] as const;
+
+/** The headings of a table that has a column for each wine. */
+export const WineColumns = ({ items }: { items: AllocationItem[] }) => (
+  <>
+    {items.map(({ productId }) => (
+      <th key={productId} scope="col" class="amount wine-column">
+        {items.length > 1 ? <WineTitle id={productId} /> : text.bottles}
+      </th>
+    ))}
+  </>
+);
+
+/** Who took what. One wine has a column for each figure, and several wines have one each. */
+export const Shares = ({ rows, items }: { rows: ListedShare[]; items: AllocationItem[] }) => (
+  <div class="shares">
+    <Table label={text.allocation.whoTookWhat}>
+      <thead>
+        <tr>
+          <th scope="col">{text.customer}</th>
+          <th scope="col">{text.address}</th>
+          {items.length > 1 ? (
+            <WineColumns items={items} />
+          ) : (
+            COLUMNS.map((name) => (
+              <th scope="col" class="amount">
+                {text.allocation.columns[name]}
+              </th>
+            ))
+          )}
+          <th scope="col">{text.areas.orders}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <Row key={row.customerId} of={row} />
+        ))}
+      </tbody>
+    </Table>
+  </div>
+);
+
+function Row({ of: row }: { of: ListedShare }) {
+  const words = text.allocation;
+  const orders = new Map(
+    itemsOf(row)
+      .flatMap((it) => it.orders)
+      .map((it) => [it.orderId, it.paid]),
+  );
+  return (
+    <tr>
+      <td>{row.name ?? text.hasLeft}</td>
+      <td>{row.email}</td>
+      {itemsOf(row).length > 1
+        ? itemsOf(row).map((share) => (
+            <td class="amount">
+              {share.quantity > 0 ? words.takenOf(share) : "–"}
+              {(["wished", "granted", "given"] as const)
+                .filter((name) => share[name] > 0)
+                .map((name) => (
+                  <div class="soft">
+                    {words.columns[name]}: {number(share[name])}
+                  </div>
+                ))}
+            </td>
+          ))
+        : COLUMNS.map((name) => <td class="amount">{row[name] > 0 ? number(row[name]) : "–"}</td>)}
+      <td>
+        {[...orders].map(([orderId, paid]) => (
+          <div>
+            <OrderLink id={orderId} /> {paid ? words.paid : words.unpaid}
+          </div>
+        ))}
+        {itemsOf(row).some((it) => it.declined) && words.actions.DECLINED}
+      </td>
+    </tr>
+  );
+}

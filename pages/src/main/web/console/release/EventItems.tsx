@@ -1,0 +1,150 @@
+import { Fragment } from "preact";
+import type { SaleEvent } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { Field, type Fields } from "../../common/Field";
+import { day, money, number, time } from "../../common/format";
+import { itemsOf } from "../../common/sales";
+import { call } from "../../common/session";
+import { useLoaded } from "../../common/useLoaded";
+import { titleOf } from "../../common/wineTexts";
+import { Action } from "../Action";
+import type { EventItem } from "../api";
+import { Figure } from "../Fact";
+import paths from "../paths.json";
+import { Runbook } from "../Runbook";
+import { Section } from "../Section";
+import { CaseNotice } from "../stock/CaseNotice";
+import { Amount } from "../stock/WineFields";
+import { text } from "../text";
+import { CallOffProgress, CallOffWine } from "./CallOff";
+import { Holders } from "./Entries";
+import { EventState } from "./EventState";
+import { ItemTable, useChosenItem } from "./ItemTable";
+import { useWine } from "./useWine";
+import { Wishes } from "./Wishes";
+import { WriteOff } from "./WriteOff";
+
+type Props = { event: SaleEvent; reload: () => Promise<void> };
+type ItemProps = Props & { item: EventItem };
+
+/** The wines of a release or a ballot, and the figures, actions and customers of the chosen one. */
+export function EventItems({ event, reload }: Props) {
+  const [item, choose] = useChosenItem(itemsOf(event));
+  const { id, ballot } = event;
+  const { productId } = item;
+  return (
+    <>
+      <ItemTable
+        items={itemsOf(event)}
+        chosen={item}
+        choose={choose}
+        stateOf={(it) => <EventState of={{ ...it, ...(ballot && { ballot }) }} />}
+        figures={[
+          [text.price, ({ price }) => (price ? money(price) : text.offer.listPrice)],
+          [text.perCustomer, (it) => number(it.perCustomer)],
+          [text.left, (it) => `${number(it.remaining)} / ${number(it.quantity)}`],
+          [text.inQueue, (it) => (ballot ? "–" : number(it.waiting))],
+        ]}
+      />
+      {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
+      <Fragment key={productId}>
+        {item.calledOff && !event.calledOff && <CallOffProgress of={id} productId={productId} />}
+        <Bottles event={event} item={item} reload={reload} />
+        {item.status !== "SCHEDULED" && !ballot && (
+          <>
+            <Wishes of={id} item={item} />
+            <Holders of={id} productId={productId} />
+          </>
+        )}
+      </Fragment>
+    </>
+  );
+}
+
+function Bottles({ event, item, reload }: ItemProps) {
+  const { id, ballot, startsAt, endsAt, minimumBottles } = event;
+  const { productId } = item;
+  const wine = useWine(productId);
+  const counted = useLoaded(
+    item.status === "SCHEDULED" || ballot
+      ? undefined
+      : apiPath("/api/events/{id}/audit", { id, productId }),
+    () => 2_000,
+  ).data?.database;
+  return (
+    <Section title={wine && itemsOf(event).length > 1 ? titleOf(wine) : text.bottles}>
+      <dl class="stats">
+        <Figure name={text.left} value={item.remaining} />
+        <Figure name={text.ofBottles} value={item.quantity} />
+        {counted && <Figure name={text.sides.held} value={counted.held} />}
+        {counted && <Figure name={text.sides.sold} value={counted.sold} />}
+        {ballot && item.unpaid !== undefined && (
+          <Figure name={text.sides.held} value={item.unpaid} />
+        )}
+        {!ballot && <Figure name={text.inQueue} value={item.waiting} />}
+      </dl>
+      <p class="soft">
+        {wine && (
+          <>
+            <a href={`${paths.stock}/${wine.id}`}>{titleOf(wine)}</a>,{" "}
+            {money(item.price ?? wine.price)}. {text.perCustomer}: {item.perCustomer}.{" "}
+          </>
+        )}
+        {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}{" "}
+        {text.opensAt({ day: day(startsAt), at: time(startsAt) })}{" "}
+        {item.status !== "CLOSED" && text.closesAt({ day: day(endsAt), at: time(endsAt) })}
+      </p>
+      <CaseNotice of={wine} />
+      {item.missing && <p class="notice danger">{text.missing({ units: item.missing })}</p>}
+      {event.reason && !itemsOf(event).some((it) => it.missing) && (
+        <Runbook section="a-sale-event-is-not-open" />
+      )}
+      <div class="actions">
+        {item.status !== "CLOSED" && <Changes event={event} item={item} reload={reload} />}
+        {itemsOf(event).length > 1 && !item.calledOff && (
+          <CallOffWine of={id} productId={productId} reload={reload} />
+        )}
+      </div>
+    </Section>
+  );
+}
+
+function Changes({ event: { id }, item: { productId, quantity, status }, reload }: ItemProps) {
+  const receive = async ({ received, reference }: Fields<"received" | "reference">) => {
+    const body = { quantity: Number(received), reference, eventId: id };
+    await call("POST", apiPath("/api/products/{id}/receipts", { id: productId }), { body });
+  };
+  const resize = async ({ total }: Fields<"total">) => {
+    const body = { quantity: Number(total) };
+    await call("PATCH", apiPath("/api/events/{id}", { id, productId }), { body });
+    await reload();
+  };
+  return (
+    <>
+      <Action
+        title={text.receiveForEvent}
+        button={text.receiveNow}
+        done={text.received}
+        isCumulative
+        action={receive}
+      >
+        <p class="soft">{text.receiveForEventDetail}</p>
+        <Amount name="received" label={text.bottlesReceived} isRequired />
+        <Field name="reference" label={text.reference} hint={text.referenceHint} required />
+      </Action>
+      <Action title={text.offer.resize} button={text.save} done={text.saved} action={resize}>
+        <Field
+          key={quantity}
+          name="total"
+          type="number"
+          label={text.offer.total}
+          hint={text.moreBottlesHint}
+          min={1}
+          defaultValue={String(quantity)}
+          required
+        />
+      </Action>
+      {status !== "SCHEDULED" && <WriteOff of={id} productId={productId} reload={reload} />}
+    </>
+  );
+}

@@ -1,0 +1,27 @@
+import type { SaleEvent } from "../../common/api";
+import { sumOf } from "./sumOf";
+import { text } from "../text";
+
+type State = Pick<SaleEvent, "status" | "calledOff" | "missing" | "ballot"> &
+  Partial<Pick<SaleEvent, "items">>;
+
+const eventLook = ({ status }: State) =>
+  ({ SCHEDULED: "", OPEN: "success", SOLD_OUT: "warning", PAUSED: "warning", CLOSED: "ended" })[
+    status
+  ];
+
+/** Says how a release, a ballot or one of their wines stands. */
+export function EventState({ of: it }: { of: State }) {
+  const stage = it.status === "CLOSED" || it.status === "PAUSED" ? undefined : it.ballot?.stage;
+  const isWaiting = stage === "REVIEW" || stage === "AWAITING_BEACON";
+  const state = stage ? text.ballot.stages[stage] : text.eventStates[it.status];
+  const missing = it.items ? sumOf(it.items, "missing") : (it.missing ?? 0);
+  return (
+    <>
+      <span class={`badge ${isWaiting ? "warning" : eventLook(it)}`}>
+        {it.calledOff ? text.offer.calledOff : state}
+      </span>{" "}
+      {missing > 0 && <span class="badge danger">{text.missingShort({ units: missing })}</span>}
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { Failure } from "../../common/Failure";
+import { Pagination } from "../../common/Pagination";
+import { useQuery } from "../../common/router";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { Table } from "../Board";
+import paths from "../paths.json";
+import { Section } from "../Section";
+import { staff } from "../staff";
+import { text } from "../text";
+
+type Entry = Api["RelatedEntry"];
+
+/**
+ * Shows the entries of a ballot that one person may have made with several accounts. Each request
+ * compares all entries, so the list is not polled.
+ */
+export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen: boolean }) {
+  const page = Number(useQuery()[0].get("page") ?? 0);
+  const { data, isAway, problem } = useLoaded(
+    apiPath("/api/events/{id}/related-entries", { id, page, size: 100 }),
+  );
+  const words = text.ballot.related;
+  const entries = data?.content ?? [];
+  const groups = [...new Set(entries.map(({ group }) => group))];
+  return (
+    <Section title={words.title}>
+      {isAway && <p role="status">{text.partAway}</p>}
+      <Failure of={problem} />
+      {data && (
+        <p class="soft">
+          {entries.length === 0 ? words.none : isListOpen ? words.detail : words.closed}
+        </p>
+      )}
+      {entries.length > 0 && (
+        <Table label={words.title}>
+          <thead>
+            <tr>
+              {[words.shared, text.customer, text.review.decision].map((title) => (
+                <th scope="col">{title}</th>
+              ))}
+            </tr>
+          </thead>
+          {groups.map((group) => (
+            <tbody key={group}>
+              {entries
+                .filter((it) => it.group === group)
+                .map((entry, index, { length }) => (
+                  <tr key={entry.customerId}>
+                    {index === 0 && (
+                      <th scope="rowgroup" rowSpan={length}>
+                        {words.group({ number: group, accounts: entry.groupSize })}
+                        <br />
+                        {entry.shared.map((trait) => text.review.traits[trait]).join(", ")}
+                      </th>
+                    )}
+                    <td>
+                      <a href={`${paths.customers}/${entry.customerId}`}>
+                        {entry.name ?? text.hasLeft}
+                      </a>
+                      <div>{entry.email}</div>
+                    </td>
+                    <td>
+                      <Exclusion id={id} entry={entry} isListOpen={isListOpen} />
+                    </td>
+                  </tr>
+                ))}
+            </tbody>
+          ))}
+        </Table>
+      )}
+      {data && data.page.totalPages > 1 && (
+        <Pagination number={page} pages={data.page.totalPages} />
+      )}
+    </Section>
+  );
+}
+
+function Exclusion({ id, entry, isListOpen }: { id: string; entry: Entry; isListOpen: boolean }) {
+  // A decision is shown until the entry is loaded again.
+  const [decision, setDecision] = useState<{ about: Entry; excludedBy: string | undefined }>();
+  const { excludedBy } = decision?.about === entry ? decision : entry;
+  const { isBusy, problem, run } = useAction();
+  const words = text.ballot.related;
+  const decide = async () => {
+    const { customerId } = entry;
+    const path = apiPath("/api/events/{id}/exclusions/{customerId}", { id, customerId });
+    await (excludedBy ? call("DELETE", path) : call("PUT", path));
+    setDecision({ about: entry, excludedBy: excludedBy ? undefined : staff.get()!.name });
+  };
+  return (
+    <div class="row">
+      {isListOpen && (
+        <button
+          class="button"
+          type="button"
+          aria-disabled={isBusy}
+          onClick={() => void run(decide)}
+        >
+          {excludedBy ? words.readmit : words.exclude}
+        </button>
+      )}
+      <span class={excludedBy ? "badge danger" : "badge success"}>
+        {excludedBy ? words.excludedBy({ name: excludedBy }) : words.takesPart}
+      </span>
+      <Failure of={problem} />
+    </div>
+  );
+}
