@@ -34,7 +34,7 @@ class SaleInvariants {
         return new Invariant(
                 AuditRule.RELEASE_MATCHES_POOL,
                 """
-                select id, id || ' has ' || sale.quantity || ', its pool ' || pool.quantity
+                select offer_id, id || ' has ' || sale.quantity || ', its pool ' || pool.quantity
                 from sale
                 join pool_item pool on pool.item_id = sale.id
                 where pool.quantity <> sale.quantity
@@ -53,9 +53,10 @@ class SaleInvariants {
                 from sale
                 cross join lateral (select id from sale_order where sale_id = sale.id
                                     union select order_id from wish where sale_id = sale.id) as own
-                join sale_order on sale_order.id = own.id
+                join sale_order
+                     on sale_order.id = own.id and coalesce(sale_order.sale_id, sale.id) = sale.id
                 where cancelled_at is not null and cancellation_due_at is null
-                  and not is_ended and not has_left
+                  and sale_order.quantity > 0 and not is_ended and not has_left
                   and (:all or sale.id = any(:ids::uuid[]))
                 """);
     }
