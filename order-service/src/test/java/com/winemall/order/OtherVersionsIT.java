@@ -90,10 +90,10 @@ class OtherVersionsIT {
         jdbc.sql(
                         """
                         insert into sale (
-                            id, name, product_id, quantity, per_customer, waiting_line, starts_at,
+                            id, offer_id, name, product_id, quantity, per_customer, waiting_line, starts_at,
                             opens_at, ends_at, status, requests, created_at, due_at)
                         values (
-                            :id, 'of version 1', :id, 500, 1, false, now() + interval '1 hour',
+                            :id, :id, 'of version 1', :id, 500, 1, false, now() + interval '1 hour',
                             now() + interval '1 hour', now() + interval '2 hours', 'SCHEDULED', 0, now(), now() + interval '1 hour')
 
                         """)

@@ -33,11 +33,11 @@ class AuditTimingIT {
         jdbc.sql("update sale set status = 'CLOSED'").update();
         jdbc.sql(
                         """
-                        insert into sale (id, name, product_id, quantity, starts_at, opens_at, ends_at,
+                        insert into sale (id, offer_id, name, product_id, quantity, starts_at, opens_at, ends_at,
                                           per_customer, waiting_line, status, created_at, requests, tiers)
-                        select gen_random_uuid(), 'Soon', gen_random_uuid(), 1, start, start,
+                        select id, id, 'Soon', gen_random_uuid(), 1, start, start,
                                start + interval '1 day', 1, false, 'SCHEDULED', now(), 0, :tiers::jsonb
-                        from (select now() + :seconds * interval '1 second') as plan (start)
+                        from (select gen_random_uuid(), now() + :seconds * interval '1 second') as plan (id, start)
                         """)
                 .param("seconds", secondsToStart)
                 .param(

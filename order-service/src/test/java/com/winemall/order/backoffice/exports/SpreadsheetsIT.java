@@ -363,14 +363,14 @@ class SpreadsheetsIT {
         jdbc.sql(
                         """
                         with release as (
-                            insert into sale (id, name, product_id, quantity, per_customer, waiting_line,
+                            insert into sale (id, offer_id, name, product_id, quantity, per_customer, waiting_line,
                                               starts_at, opens_at, ends_at, status, requests, created_at)
-                            values (?, 'Spring', gen_random_uuid(), 3, 3, false,
+                            values (?, ?, 'Spring', gen_random_uuid(), 3, 3, false,
                                     '2007-01-10Z', '2007-01-10Z', '2007-01-11Z', 'CLOSED', 1, now())
                             returning id)
                         update customer_order set sale_id = (select id from release) where id = ?
                         """)
-                .params(release, ofRelease.value())
+                .params(release, release, ofRelease.value())
                 .update();
         try {
             var earned = report("eventId=" + release);
