@@ -180,9 +180,10 @@ public record AllotmentRules(LockedSale sale) {
         return sale.offer.openItem().isPresent() ? Instant.EPOCH : sale.admission.allotsAt();
     }
 
-    /// Returns the planned start, unless an operator has opened the other items earlier.
+    /// Returns the planned start, unless an operator has opened the other items earlier. That
+    /// changes the planned start of an allocation itself.
     Instant opening() {
-        return sale.offer.openItem().map(it -> it.opensAt).orElse(sale.plan.startsAt());
+        return sale.offer.openItem().filter(it -> !it.stored().isAllocation()).map(it -> it.opensAt).orElse(sale.plan.startsAt());
     }
 
     void earmark() {

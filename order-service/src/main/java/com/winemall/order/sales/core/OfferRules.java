@@ -51,6 +51,9 @@ public record OfferRules(LockedOffer offer) {
             if (first.records.isTransferTarget()) {
                 return Optional.of(new Refusal.IsTransferTarget());
             }
+            if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {
+                return Refusal.wrongStatus("Empty the list before another of its wines becomes the first one");
+            }
             first.leftover = leftover.apply(plans.getFirst());
         }
         List<LockedSale> arranged = new ArrayList<>(List.of(first));
@@ -75,6 +78,12 @@ public record OfferRules(LockedOffer offer) {
             }
         }
         return Optional.empty();
+    }
+
+    /// Shares belong to an item, so they do not follow a wine that moves to the first item.
+    private boolean hasList() {
+        return offer.first().stored().isAllocation()
+                && offer.items().stream().anyMatch(it -> it.list().holdings().listed() > 0);
     }
 
     private static boolean sells(LockedSale sale, ProductId wine) {

@@ -18,6 +18,8 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OfferRulesTest {
@@ -108,6 +110,33 @@ class OfferRulesTest {
         assertThat(offer.items()).allMatch(it -> it.cancellation.isFinished());
         assertThat(offer.items().stream().flatMap(it -> it.effects.notices().stream()))
                 .containsExactly(new QueueEvent.SaleCalledOff(ID, KIM, 0, "Noon", "Corked.", NOON, null));
+    }
+
+    @Test
+    void a_wine_without_bottles_follows_an_earlier_start_of_its_allocation() {
+        var late = NOON.plusSeconds(20);
+        var early = NOON.plusSeconds(10);
+        plan(SaleKind.ALLOCATION, RED.between(late, END), WHITE.between(late, END));
+        offer.items().getLast().allotment().requestUnits();
+        allot(offer.items().getLast());
+        assertThat(offer.items()).extracting(it -> it.status).containsExactly(SaleStatus.SCHEDULED, OPEN);
+
+        assertThat(replan(RED.between(early, END), WHITE.between(early, END))).isEmpty();
+
+        assertThat(offer.items()).extracting(it -> it.opensAt).containsOnly(early);
+    }
+
+    @Test
+    void a_wine_does_not_get_the_shares_of_the_first_one() {
+        plan(SaleKind.ALLOCATION, RED, WHITE);
+        var list = new NewList(new LinkedHashMap<>(Map.of(KIM, List.of(3, 1))));
+        assertThat(list.applyTo(offer, STAFF)).isEmpty();
+
+        assertThat(replan(WHITE, RED)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(replan(WHITE)).containsInstanceOf(Refusal.WrongStatus.class);
+
+        assertThat(new NewList(new LinkedHashMap<>()).applyTo(offer, STAFF)).isEmpty();
+        assertThat(replan(WHITE)).isEmpty();
     }
 
     private void plan(SaleKind kind, SalePlan... wines) {
