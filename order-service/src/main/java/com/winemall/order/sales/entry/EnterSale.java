@@ -44,9 +44,4 @@ public record EnterSale(
     public int quantityOf(Sale item) {
         return quantities.getOrDefault(item.id(), 0);
     }
-
-    /// Returns the units of all wines together.
-    public int quantity() {
-        return quantities.values().stream().mapToInt(Integer::intValue).sum();
-    }
 }
