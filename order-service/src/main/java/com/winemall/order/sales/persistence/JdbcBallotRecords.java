@@ -29,6 +29,9 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     static final JsonMapper JSON = JsonMapper.builder().build();
 
+    static final String ENTRIES = "select customer_id, person, units, accepts_fewer, excluded_by from ballot_entry ";
+    static final String LOTS = "select sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id from ballot_lot ";
+
     /// The units that the order of a lot keeps from other lots; null without an order.
     static final String UNITS_ORDERED =
             """
@@ -78,8 +81,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     @Override
     public List<BallotEntry> entries(String afterPerson, int max) {
         return alongIndex(
-                sql("""
-                select * from ballot_entry
+                sql(ENTRIES + """
                 where offer_id = :offer and person > :after and not withdrawn
                 order by person limit :max
                 """)
@@ -157,7 +159,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     @Override
     public List<BallotLot> grantedTo(Collection<CustomerId> customers) {
-        return sql("select * from ballot_lot where offer_id = :offer and granted > 0 and customer_id = any(:customers::uuid[])")
+        return sql(LOTS + "where offer_id = :offer and granted > 0 and customer_id = any(:customers::uuid[])")
                 .param("customers", texts(customers, CustomerId::value))
                 .query(JdbcBallotRecords::lot)
                 .list();
@@ -196,7 +198,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     }
 
     private JdbcClient.StatementSpec lotsOf(SaleId item, String which, int max) {
-        return sql("select * from ballot_lot where sale_id = :item and " + which + " limit :max")
+        return sql(LOTS + "where sale_id = :item and " + which + " limit :max")
                 .param("item", item.value())
                 .param("max", max);
     }

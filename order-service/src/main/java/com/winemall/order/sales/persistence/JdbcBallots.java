@@ -112,14 +112,14 @@ class JdbcBallots implements Ballots {
 
     @Override
     public Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer) {
-        return ofCustomer("select * from (select * from ballot_entry where not withdrawn) as entry", offer, customer)
+        return jdbc.sql(JdbcBallotRecords.ENTRIES + "where offer_id = ? and customer_id = ? and not withdrawn").params(offer.value(), customer.value())
                 .query(JdbcBallotRecords::entry)
                 .optional();
     }
 
     @Override
     public List<BallotLot> lotsOf(SaleId offer, CustomerId customer) {
-        return ofCustomer("select * from ballot_lot", offer, customer).query(JdbcBallotRecords::lot).list();
+        return ofCustomer(JdbcBallotRecords.LOTS, offer, customer).query(JdbcBallotRecords::lot).list();
     }
 
     private JdbcClient.StatementSpec ofCustomer(String statement, SaleId offer, CustomerId customer) {

@@ -91,7 +91,7 @@ class BallotRequests implements CustomerRequests {
                 receipt(offer, entry),
                 items,
                 entry.acceptsFewer(),
-                entry.excluded() && progress.list() != null ? Boolean.TRUE : null);
+                (entry.excluded() && progress.list() != null) ? Boolean.TRUE : null);
     }
 
     private static EntryItem item(Sale item, int units, List<BallotLot> lots) {

@@ -87,9 +87,10 @@ class PublishedBallots {
                         "%s-%s.ndjson".formatted(isList ? "lots" : "admissions", offer),
                         MediaType.APPLICATION_NDJSON,
                         out -> {
-                            byte[] part;
-                            for (int i = 1; (part = part(offer, file, hash, i)).length > 0; i++) {
+                            var part = part(offer, file, hash, 1);
+                            for (int next = 2; part.length > 0; next++) {
                                 out.write(part);
+                                part = part(offer, file, hash, next);
                             }
                         });
         return ResponseEntity.ok()
