@@ -31,6 +31,7 @@ export function SeveralWines(props: OfferProps) {
   const [bought, setBought] = useState<Quantities>();
   const items = props.items.map((it) => ({
     ...it,
+    taken: bought?.[it.productId] ?? 0,
     limit: Math.max(0, it.limit - (bought?.[it.productId] ?? 0)),
     ...(!opening.isEarly &&
       event.status !== "SCHEDULED" && { left: it.status === "SCHEDULED" ? 0 : it.remaining }),

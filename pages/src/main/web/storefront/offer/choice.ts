@@ -9,6 +9,8 @@ export type Offered = {
   limit: number;
   /** The units that are left, if they can run out. A customer may choose more, and queue. */
   left?: number;
+  /** The units in the customer's earlier orders. */
+  taken?: number;
   calledOff?: string;
 };
 
@@ -24,10 +26,10 @@ export function choiceOf(offered: Offered[], quantities: Quantities, minimumBott
   const sum = (of: (it: Offered) => number) => offered.reduce((all, it) => all + of(it), 0);
   const obtainable = (unitsOf: (it: Offered) => number) =>
     sum((it) => Math.min(unitsOf(it), it.left ?? Infinity) * it.wine.packSize);
-  // The minimum yields to what the customer can still get.
+  // The minimum yields to what the customer can get, but not to their earlier orders.
   const minimum = Math.min(
     minimumBottles,
-    obtainable((it) => it.limit),
+    obtainable((it) => it.limit) + sum((it) => (it.taken ?? 0) * it.wine.packSize),
   );
   return {
     quantityOf,

@@ -178,6 +178,18 @@ class ItemsIT {
     }
 
     @Test
+    void the_minimum_does_not_yield_to_what_the_person_has_bought() {
+        minimum = 3;
+        open(1, 3);
+        var first = ((Admitted) enter(click(ALL, 0, 3))).admission();
+        transaction.executeWithoutResult(_ -> admissions.sell(List.of(first.reference()), "paid"));
+        var rare = click(ALL, 1, 0).lines();
+        var second = new Arrival(first.person(), UUID.randomUUID(), "again", rare, minimum, ALL, null, null, Duration.ofMinutes(1));
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(enter(second)).isEqualTo(new BelowMinimum(3)));
+    }
+
+    @Test
     void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave() {
         opensAt = Instant.now().plusSeconds(3);
         var nextWave = opensAt.plusSeconds(3_600);

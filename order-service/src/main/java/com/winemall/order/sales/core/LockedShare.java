@@ -91,13 +91,14 @@ public final class LockedShare {
                 : Optional.empty();
     }
 
-    /// The minimum yields to what is left of the share.
+    /// The minimum yields to a small share. It does not yield to the customer's earlier orders, which
+    /// could be cancelled afterwards.
     private Optional<Refusal> whyTooFew(Map<SaleId, Integer> quantities) {
         int demanded = offer.first().plan().minimumBottles();
         if (demanded == 0) {
             return Optional.empty();
         }
-        int least = Math.min(demanded, open().mapToInt(it -> it.bottles(it.left())).sum());
+        int least = Math.min(demanded, open().mapToInt(it -> it.bottles(it.share().quantity())).sum());
         return open().mapToInt(it -> it.bottles(it.unitsIn(quantities))).sum() < least
                 ? Optional.of(new Refusal.FewerThanTheMinimum(least))
                 : Optional.empty();

@@ -95,6 +95,17 @@ class SeveralSharesTest {
     }
 
     @Test
+    void the_minimum_does_not_yield_to_an_earlier_order_that_could_be_cancelled() {
+        open();
+        take(KIM, Map.of(RED, 1, WHITE, 2));
+        List.of(red, white).forEach(it -> it.states.put(red.orders.getFirst().id(), Draw.State.PAID));
+
+        Placing second = changeShare(KIM, it -> it.take(Map.of(RED, 1), "second"));
+
+        assertThat(second).isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(3)));
+    }
+
+    @Test
     void a_case_counts_as_its_bottles() {
         red.packSize = 3;
         open();

@@ -176,7 +176,8 @@ local function reply_over_limit(arrival, asked)
 end
 
 -- The minimum yields to what the person can get at the time `at`. Units that are not there count towards it only
--- if others have just taken them. A lot was checked when it was taken.
+-- if others have just taken them. It does not yield to the person's own purchases, which could be cancelled
+-- afterwards. A lot was checked when it was taken.
 local function reply_below_minimum(arrival, own, at)
   if arrival.minimum == '0' or arrival.is_drawn then
     return nil
@@ -188,7 +189,8 @@ local function reply_below_minimum(arrival, own, at)
     local free = (at > now or queue_length(item) == 0) and number(of(item, 'free')) - kept_at(line, at) or 0
     local units = math.max(0, math.min(free, limit_of(line) - units_bought(admission)))
     local is_news = is_open(item) and not waits(admission) and now < number(of(item, 'takenAt')) + JUST_TAKEN
-    possible = possible + units * line.size
+        and field(of(item, 'takenBy')) ~= arrival.person
+    possible = possible + (units + units_bought(admission)) * line.size
     counted = counted + (is_news and line.quantity or math.min(line.quantity, units)) * line.size
   end
   local minimum = math.min(arrival.minimum, possible)
@@ -310,6 +312,9 @@ local function give_places(arrival, own, granted, to_queue)
   for i, grant in ipairs(granted) do
     admissions[i] = new_admission(arrival, own, grant.line, grant.units)
     set(of(grant.line.item, 'takenAt'), admissions[i].arrived)
+    if arrival.minimum ~= '0' then
+      set(of(grant.line.item, 'takenBy'), person)
+    end
   end
   if #granted > 0 then
     admit(person, admissions)
