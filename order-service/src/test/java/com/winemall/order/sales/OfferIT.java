@@ -31,6 +31,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import com.winemall.audit.Invariant;
+import com.winemall.audit.AuditRule;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import com.winemall.contracts.CancelReason;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Sale events with several wines.
@@ -93,6 +100,42 @@ class OfferIT {
                     .extracting(QueueEvent::ticket)
                     .containsExactlyInAnyOrder(1L, 1L, 0L, 0L);
         }
+    }
+
+    @Test
+    void a_click_takes_what_is_left_and_waits_for_the_rest_and_the_log_proves_it(@TempDir Path directory, @Autowired List<Invariant> invariants) throws Exception {
+        var event = merchant.created(offerOf(red, white, sweet).perCustomer(10).waitingLine());
+        merchant.change(event, "{\"minimumBottles\":3}").expect(200);
+        merchant.command(event, "open").expect(200);
+        await().until(() -> each(merchant.view(event), "status").equals(List.of("OPEN", "OPEN", "OPEN")));
+        var path = "/api/events/" + event;
+        var entries = path + "/entries";
+        var customer = shop.customer;
+        customer.post(entries, items(1, red, white)).assertProblem(409, "BELOW_MINIMUM");
+        var first = shop.newCustomer().post(entries, items(10, white, sweet)).expect(201);
+        customer.post(entries, items(3, red, white)).assertProblem(409, "SOLD_OUT");
+
+        var click = customer.post(entries, items(3, red, white, sweet).replace("]}", "],\"acceptsFewer\":true}")).expect(201);
+
+        assertThat(each(customer.get(entries + "/me"), "quantity")).containsExactly("3", "0", "0");
+        assertThat(click.number("/items/2/position")).isOne();
+        assertThat(shop.admin.get(path + "/holders?productId=" + white).expect(200).content()).contains(first.orderId().toString()).doesNotContain(click.orderId().toString());
+        shop.newCustomer().post(entries, items(3, red)).expect(201);
+        customer.delete(entries + "/me?productId=" + sweet).expect(204);
+        shop.saga.cancel(first.orderId(), CancelReason.STOCK_LOST);
+        var served = shop.saga.await(OrderPlaced.class, it -> it.customerId().equals(customer.id()) && !it.orderId().equals(click.orderId()));
+        assertThat(served.lines()).extracting("productId").containsExactly(white);
+        assertThat(shop.admin.get(path + "/audit?productId=" + white).number("held")).isEqualTo(3);
+        var rules = Set.of(AuditRule.ADMISSIONS_ARE_COUNTED, AuditRule.ENTRIES_WITHIN_LIMIT, AuditRule.ADMISSION_MATCHES_ORDER, AuditRule.RELEASE_MATCHES_POOL);
+        assertThat(invariants).filteredOn(it -> rules.contains(it.rule())).hasSameSizeAs(rules).allSatisfy(it ->
+                assertThat(jdbc.sql(it.violations()).param("all", false).param("ids", new String[] {event.toString()}).query().listOfRows()).isEmpty());
+
+        merchant.command(event, "close").expect(200);
+        var log = await().until(() -> shop.visitor.get(path + "/admissions"), it -> it.status() == 200).content();
+        var verifier = new LogVerifier(directory, event, shop.visitor.get("/api/events/receipt-keys").content());
+        assertThat(verifier.verify(log, first.text("receipt"))).isEqualTo("4 admitted; the receipt is number 1\n");
+        var otherWines = verifier.linked(log.replace("[0,10,10]", "[10,10]").lines().toList());
+        assertThat(verifier.verify(otherWines, first.text("receipt"))).contains("the receipt has other units");
     }
 
     @Test

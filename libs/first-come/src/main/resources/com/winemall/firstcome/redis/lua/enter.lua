@@ -136,6 +136,10 @@ end
 -- The reply to a person who has admissions already, or had some for this request.
 local function reply_again(arrival, asked, own)
   local person, request = arrival.person, arrival.request
+  local before = request ~= '' and admissions_of(person, request) or {}
+  if #own + #before == 0 then
+    return nil
+  end
   if #filter(own, is_unwritten) > 0 then
     return { 'UNWRITTEN' }
   end
@@ -146,7 +150,6 @@ local function reply_again(arrival, asked, own)
     local held = filter(live, is_unpaid)
     return answer(arrival, nil, #held > 0 and 'ADMITTED_EARLY' or 'JOINED_EARLY', positions(own), pack_first(held))
   end
-  local before = request ~= '' and admissions_of(person, request) or {}
   if request ~= '' and #before == 0 and #live > 0 and not is_same then
     return answer(arrival, 'duplicates', 'KEY_REUSED')
   end
@@ -488,13 +491,15 @@ if is_ready then
   draw()
 end
 
-local replies = {}
+-- Most arrivals of a crowd ask for the same, so they share their lines. A draw changes only its own copies.
+local replies, decoded = {}, {}
 for at = 4, #ARGV, #FIELDS do
   local arrival = {}
   for i, name in ipairs(FIELDS) do
     arrival[name] = ARGV[at + i - 1]
   end
-  arrival.lines = cjson.decode(arrival.lines)
+  decoded[arrival.lines] = decoded[arrival.lines] or cjson.decode(arrival.lines)
+  arrival.lines = decoded[arrival.lines]
   local reply
   if is_ready then
     reply = reply_to(arrival)

@@ -71,10 +71,12 @@ local function add(name, amount)
 end
 
 -- Formatting a number is slow in Lua, so it is done once for each item.
-local suffixes = { [0] = '' }
+local suffixes = setmetatable({ [0] = '' }, { __index = function(known, item)
+  known[item] = ':' .. item
+  return known[item]
+end })
 
 local function of(item, name)
-  suffixes[item] = suffixes[item] or ':' .. item
   return name .. suffixes[item]
 end
 
@@ -204,10 +206,12 @@ end
 local function admissions_of(person, request)
   local names, found = {}, {}
   for i, item in ipairs(items()) do
-    names[i] = request and of(item, person) .. '|' .. request or of(item, person)
+    names[i] = person .. suffixes[item] .. (request and '|' .. request or '')
   end
   for _, packed in ipairs(redis.call('HMGET', request and ANSWERS or PEOPLE, unpack(names))) do
-    found[#found + 1] = unpack_admission(packed)
+    if packed then
+      found[#found + 1] = unpack_admission(packed)
+    end
   end
   return found
 end
