@@ -26,6 +26,9 @@ export const forgetAnswers = () => answers.clear();
 /** Returns the last response for a path, without a request. */
 export const lastAnswer = (path: string) => answers.get(path);
 
+/** Returns whether a path was answered, even without content. */
+export const isAnswered = (path: string) => answers.has(path);
+
 const RETRY = { first: 1000, max: 10_000 };
 
 /**

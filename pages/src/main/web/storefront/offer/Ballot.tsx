@@ -11,7 +11,7 @@ import { logInFirst } from "../../common/member";
 import { freshKey, repeatWhileAway } from "../../common/postOnce";
 import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { useLoaded } from "../../common/useLoaded";
+import { isAnswered, useLoaded } from "../../common/useLoaded";
 import { LeaveQueue } from "../LeaveQueue";
 import { BallotProof } from "../release/BallotProof";
 import { LotReceipt } from "../release/InLottery";
@@ -29,7 +29,8 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const { id } = event;
   const ownPath = apiPath("/api/events/{id}/entries/me", { id });
   // The entry is always requested, because the customer may have made it on another device.
-  const own = useLoaded(isLoggedIn() ? ownPath : undefined);
+  const optionalPath = apiPath("/api/events/{id}/entries/me", { id, optional: true });
+  const own = useLoaded(isLoggedIn() ? optionalPath : undefined);
   const entry = own.data;
   useEffect(() => void own.reload(), [ballot.stage]);
   useChanges((change) => {
@@ -40,7 +41,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const [isChanging, setChanging] = useState(false);
   const { isBusy, problem, run } = useAction();
   const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
-  if (isLoggedIn() && !entry && !own.problem) return <progress aria-label={event.name} />;
+  if (isLoggedIn() && !isAnswered(optionalPath) && !own.problem) return <progress aria-label={event.name} />;
 
   const takesEntries = ballot.stage === "ENTERING" && hasTime && event.status !== "CLOSED";
   const isChoosing = takesEntries && (!entry || isChanging);

@@ -79,6 +79,7 @@ class BallotIT {
         excluded.delete(path + "/entries/me").assertProblem(409, "EVENT_CLOSED");
         shop.admin.delete(exclusion).expect(409);
 
+        shop.newCustomer().get(path + "/entries/me?optional=true").expect(204);
         merchant.reach(ballot, "drawAt");
         await().until(() -> merchant.stageOf(ballot), "AWAITING_BEACON"::equals);
         shop.visitor.get(path + "/admissions").expect(409);

@@ -25,6 +25,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import com.winemall.contracts.ProductId;
 import java.util.List;
 import org.springframework.web.bind.annotation.RequestParam;
+import com.winemall.starter.web.ProblemException;
 import org.springframework.web.bind.annotation.RestController;
 
 /// A customer's entry to a sale. The gateway sends all new entries in batches to
@@ -86,9 +87,19 @@ class EntryController {
 
     @Operation(summary = "Get the customer's entry in a sale event")
     @GetMapping("/me")
-    EntryView mine(Caller caller, @PathVariable UUID id) {
+    @ApiResponse(responseCode = "200", description = "OK", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "204", description = "No entry, if it is optional", content = @Content)
+    ResponseEntity<EntryView> mine(Caller caller, @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean optional) {
         var sale = known.get(id);
-        return requests.of(sale).entryOf(sale, caller);
+        try {
+            return ResponseEntity.ok(requests.of(sale).entryOf(sale, caller));
+        } catch (ProblemException e) {
+            // Browsers log each 404 as an error.
+            if (optional && e.problem() == SaleProblem.ENTRY_NOT_FOUND) {
+                return ResponseEntity.noContent().build();
+            }
+            throw e;
+        }
     }
 
     /// @param items the wines that the customer asks for, in place of `quantity`

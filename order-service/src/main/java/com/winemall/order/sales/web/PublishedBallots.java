@@ -17,6 +17,8 @@ import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.WebRequest;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// What visitors can read about ballots. It needs no sign-in, so all that is costly is cached.
@@ -72,7 +74,7 @@ class PublishedBallots {
     /// Streams a stored file, and holds no connection to the database while the client reads.
     ///
     /// @throws ProblemException if it is not published yet
-    ResponseEntity<StreamingResponseBody> download(SaleId offer, BallotFile.Kind file) {
+    ResponseEntity<StreamingResponseBody> download(SaleId offer, BallotFile.Kind file, WebRequest request) {
         var progress = ballots.recordsOf(offer).progress();
         var list = progress.list();
         boolean isList = file == BallotFile.Kind.LIST;
@@ -81,6 +83,10 @@ class PublishedBallots {
             throw new ProblemException(
                     SaleProblem.WRONG_STATUS,
                     isList ? "The list is available once it has closed" : "The result is available after the draw");
+        }
+        // This also sets the header ETag. Spring does not compare it by itself for a streamed body.
+        if (request.checkNotModified("W/\"" + hash + "\"")) {
+            return ResponseEntity.status(HttpStatus.NOT_MODIFIED).build();
         }
         var download =
                 Download.of(
@@ -96,7 +102,6 @@ class PublishedBallots {
         return ResponseEntity.ok()
                 .headers(download.getHeaders())
                 .cacheControl(CacheControl.maxAge(FILES_KEPT).cachePublic())
-                .eTag("W/\"" + hash + "\"")
                 .body(download.getBody());
     }
 

@@ -32,6 +32,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 import com.winemall.contracts.SaleId;
+import org.springframework.web.context.request.WebRequest;
 import com.winemall.order.sales.core.BallotFile;
 
 /// Serves the statistics, the audit and the admission log of releases. Operators can also see which
@@ -95,9 +96,9 @@ class ReleaseReportController {
     @Operation(summary = "Download the admission log of a release")
     @SecurityRequirements
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
-    ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id) {
+    ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
-            return ballots.download(new SaleId(id), BallotFile.Kind.RESULT);
+            return ballots.download(new SaleId(id), BallotFile.Kind.RESULT, request);
         }
         requireComplete(id);
         return Download.of(
@@ -110,9 +111,9 @@ class ReleaseReportController {
     @Operation(summary = "Download the log of the lots of a release")
     @SecurityRequirements
     @GetMapping(path = "/{id}/lots", produces = MediaType.APPLICATION_NDJSON_VALUE)
-    ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id) {
+    ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
-            return ballots.download(new SaleId(id), BallotFile.Kind.LIST);
+            return ballots.download(new SaleId(id), BallotFile.Kind.LIST, request);
         }
         requireComplete(id);
         return Download.of(

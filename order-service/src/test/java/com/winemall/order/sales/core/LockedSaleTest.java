@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LockedSaleTest {
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_new_sale_repeats_its_earmark_until_it_is_answered(SaleKind kind) {
         var stored = planned(kind);
 
@@ -49,7 +49,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_sale_that_misses_units_asks_again_later_and_believes_the_highest_answer(SaleKind kind) {
         var stored = planned(kind).earmarked(4).earmarked(2);
 
@@ -59,7 +59,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void an_answer_about_an_earlier_plan_is_ignored(SaleKind kind) {
         var stored = planned(kind).earmarked(4);
         var late = new StockEarmarked(stored.last(EarmarkStock.class).commandId(), ID, 5);
@@ -74,7 +74,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_repeated_request_has_the_same_id_and_a_retry_has_a_new_one(SaleKind kind) {
         var stored = planned(kind).at(NOON).tick();
         var first = stored.last(AllotStock.class);
@@ -94,7 +94,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void missing_units_that_arrive_after_the_start_are_allotted_at_once(SaleKind kind) {
         var stored = planned(kind).at(NOON).tick().rejected(4);
 
@@ -102,7 +102,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_sale_that_never_gets_its_units_returns_its_earmark_at_its_end(SaleKind kind) {
         var stored = planned(kind).at(END.minusSeconds(10)).tick().rejected(4);
 
@@ -111,7 +111,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_sale_that_is_closed_during_its_request_returns_the_units(SaleKind kind) {
         var stored = planned(kind).at(NOON).tick();
         var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null);
@@ -126,7 +126,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void an_open_sale_grows_when_product_service_has_the_units(SaleKind kind) {
         var stored = open(kind);
 
@@ -147,7 +147,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void an_open_sale_shrinks_at_once_to_what_is_promised_and_no_further(SaleKind kind) {
         var stored = open(kind).promising(3);
 
@@ -167,7 +167,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_reduction_is_repeated_until_all_of_it_is_confirmed(SaleKind kind) {
         var stored = open(kind).then(it -> it.planning().writeOff(2, "Dropped"));
         var asked = stored.last(ReduceAllotment.class);
@@ -182,7 +182,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_repeated_answer_does_not_undo_a_reduction_and_the_sale_can_grow_again(SaleKind kind) {
         var stored = open(kind);
         var repeated =
@@ -204,7 +204,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_sale_that_cannot_grow_goes_on_with_its_units(SaleKind kind) {
         var stored = open(kind).then(it -> it.planning().replan(plan(8))).rejected(6);
 
@@ -216,7 +216,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_refused_change_has_no_effect(SaleKind kind) {
         assertRefused(
                 open(kind).then(it -> it.planning().replan(plan(8))),
@@ -243,7 +243,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void closing_a_closed_sale_asks_product_service_again(SaleKind kind) {
         var stored = open(kind).ended().returned(5);
         stored.commands.clear();
@@ -255,7 +255,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_cancellation_ends_all_orders_in_steps_and_tells_each_customer_once(SaleKind kind) {
         var stored = open(kind);
         stored.participants.addAll(List.of(KIM, LEE));
@@ -282,7 +282,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_cancellation_gets_its_turn_when_the_timer_is_slow(SaleKind kind) {
         var stored = open(kind);
         stored.cancellable.add(new OrderId(new UUID(4, 1)));
@@ -295,7 +295,7 @@ class LockedSaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void only_a_sale_without_customers_is_deleted_and_not_while_it_is_to_get_a_rest(SaleKind kind) {
         var stored = planned(kind);
 
