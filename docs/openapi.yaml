@@ -2846,6 +2846,12 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: optional
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -2853,6 +2859,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/EntryView"
           description: OK
+        "204":
+          description: "No entry, if it is optional"
         default:
           $ref: "#/components/responses/Problem"
       summary: Get the customer's entry in a sale event

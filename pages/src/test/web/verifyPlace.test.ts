@@ -21,7 +21,9 @@ async function chained(lines: object[], count: string) {
 async function verdict(claims: object, admissions: object[], lots: object[] = []) {
   const es256 = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
   const keys = await crypto.subtle.generateKey(es256, true, ["sign", "verify"]);
-  const signed = [{}, { ...claims, pool: "event", sub: "me" }].map((it) => btoa(JSON.stringify(it))).join(".");
+  const signed = [{}, { ...claims, pool: "event", sub: "me" }]
+    .map((it) => btoa(JSON.stringify(it)))
+    .join(".");
   const signature = new Uint8Array(await crypto.subtle.sign(es256, keys.privateKey, bytes(signed)));
   const result = await verifyPlace(
     "event",
@@ -35,7 +37,13 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
 }
 
 test("only the queue of another wine may be served behind a later arrival", async () => {
-  const mine = { number: 1, person: await hash("event:me"), ...wines(0, 2), arrivedAt: at(2), admittedAt: at(2) };
+  const mine = {
+    number: 1,
+    person: await hash("event:me"),
+    ...wines(0, 2),
+    arrivedAt: at(2),
+    admittedAt: at(2),
+  };
   const served = { number: 2, person: "other", units: 1, arrivedAt: at(1), admittedAt: at(3) };
 
   expect(await verdict(mine, [mine, served])).toBe(true);
@@ -49,7 +57,13 @@ test.each([
   [false, wines(1, 1), "PASSED_OVER"],
   [true, wines(0, 3), "PASSED_OVER"],
 ])("a lot with acceptsFewer %s that loses to %j is %s", async (acceptsFewer, won, expected) => {
-  const lot = { person: await hash("event:me"), drawAt: START, state: "DRAWN", ...wines(1, 1), acceptsFewer };
+  const lot = {
+    person: await hash("event:me"),
+    drawAt: START,
+    state: "DRAWN",
+    ...wines(1, 1),
+    acceptsFewer,
+  };
   const worse = { number: 1, person: "worse", ...won, arrivedAt: START, admittedAt: START };
 
   expect(await verdict(lot, [worse], [lot])).toBe(expected);

@@ -5423,6 +5423,9 @@ export interface operations {
     };
     entryMine: {
         parameters: {
+            query?: {
+                optional?: boolean;
+            };
             path: {
                 id: string;
             };
@@ -5432,6 +5435,8 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["EntryView"];
                 };
+            };
+            204: {
             };
             default: components["responses"]["Problem"];
         };

@@ -41,7 +41,8 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const [isChanging, setChanging] = useState(false);
   const { isBusy, problem, run } = useAction();
   const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
-  if (isLoggedIn() && !isAnswered(optionalPath) && !own.problem) return <progress aria-label={event.name} />;
+  if (isLoggedIn() && !isAnswered(optionalPath) && !own.problem)
+    return <progress aria-label={event.name} />;
 
   const takesEntries = ballot.stage === "ENTERING" && hasTime && event.status !== "CLOSED";
   const isChoosing = takesEntries && (!entry || isChanging);

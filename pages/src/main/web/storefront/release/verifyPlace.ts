@@ -13,7 +13,14 @@ export type Admission = {
 };
 
 /** A line of the published list of lots. */
-type Lot = { person: string; drawAt: string; units: number; items?: number[]; acceptsFewer?: boolean; state: "DRAWN" | "LEFT" | "UNDRAWN" };
+type Lot = {
+  person: string;
+  drawAt: string;
+  units: number;
+  items?: number[];
+  acceptsFewer?: boolean;
+  state: "DRAWN" | "LEFT" | "UNDRAWN";
+};
 
 type End = {
   admitted?: number;
@@ -115,10 +122,7 @@ function sortable(instant: string) {
  * that the lottery gave them. Each wine has its own queue, so this holds among the admissions of
  * each wine, and among all that did not wait.
  */
-async function isInOrder(
-  admissions: Omit<Admission, "previous">[],
-  secret: string | undefined,
-) {
+async function isInOrder(admissions: Omit<Admission, "previous">[], secret: string | undefined) {
   let lastNumber = 0;
   const lastRanks = new Map<number | "at once", string>();
   for (const admission of admissions) {
@@ -145,7 +149,12 @@ async function verifyLot(
   const { pool, sub, drawAt, acceptsFewer } = claims;
   const lines = list.trimEnd().split("\n");
   const lots = lines.slice(0, -1).map((line) => JSON.parse(line) as Lot);
-  const numbered = lots.map((it, index) => ({ ...it, number: index + 1, arrivedAt: it.drawAt, admittedAt: it.drawAt }));
+  const numbered = lots.map((it, index) => ({
+    ...it,
+    number: index + 1,
+    arrivedAt: it.drawAt,
+    admittedAt: it.drawAt,
+  }));
   if (!(await isWhole(lines, pool, "lots")) || !(await isInOrder(numbered, secret))) {
     return { isRight: false, because: "LOG_CHANGED" };
   }
@@ -153,7 +162,10 @@ async function verifyLot(
   const line = lots.find((it) => it.person === person && it.drawAt === drawAt);
   if (!line) return { isRight: false, because: "NOT_IN_LOG" };
   // A customer who leaves and enters again for another quantity has only the later lot in the list.
-  const lot: Lot = hasSameUnits(line, claims) && line.acceptsFewer === acceptsFewer ? line : { ...line, state: "LEFT" };
+  const lot: Lot =
+    hasSameUnits(line, claims) && line.acceptsFewer === acceptsFewer
+      ? line
+      : { ...line, state: "LEFT" };
 
   const draw = lots.filter((it) => it.drawAt === drawAt && it.state !== "LEFT");
   const rank = draw.indexOf(lot) + 1;
@@ -201,7 +213,12 @@ export async function verifyPlace(
   const mine = admissions[place];
   const person = await sha256(`${event}:${claims.sub}`);
   const compared = ["units", "arrivedAt", "admittedAt"] as const;
-  if (!mine || mine.person !== person || !hasSameUnits(mine, claims) || compared.some((claim) => mine[claim] !== claims[claim])) {
+  if (
+    !mine ||
+    mine.person !== person ||
+    !hasSameUnits(mine, claims) ||
+    compared.some((claim) => mine[claim] !== claims[claim])
+  ) {
     return { isRight: false, because: "NOT_IN_LOG" };
   }
   return {

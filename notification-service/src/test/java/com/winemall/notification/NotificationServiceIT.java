@@ -916,15 +916,68 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
 
         QUEUES.send(
-                new QueueEvent.AllocationEnding(event, customer, 1, "Past", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 3, 29_000, null)), null, now.minusSeconds(1), now.minusSeconds(9)));
+                new QueueEvent.AllocationEnding(
+                        event,
+                        customer,
+                        1,
+                        "Past",
+                        List.of(
+                                new QueueEvent.OfferedShare(
+                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null)),
+                        null,
+                        now.minusSeconds(1),
+                        now.minusSeconds(9)));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(event, customer, 2, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 3, 29_000, null)), null, end, now, null));
+                new QueueEvent.AllocationOffered(
+                        event,
+                        customer,
+                        2,
+                        "Spring",
+                        List.of(
+                                new QueueEvent.OfferedShare(
+                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null)),
+                        null,
+                        end,
+                        now,
+                        null));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(event, customer, 2, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 3, 29_000, null)), null, end, now, null));
+                new QueueEvent.AllocationOffered(
+                        event,
+                        customer,
+                        2,
+                        "Spring",
+                        List.of(
+                                new QueueEvent.OfferedShare(
+                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null)),
+                        null,
+                        end,
+                        now,
+                        null));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(event, customer, 3, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 0, 29_000, null)), null, end, now, null));
+                new QueueEvent.AllocationOffered(
+                        event,
+                        customer,
+                        3,
+                        "Spring",
+                        List.of(
+                                new QueueEvent.OfferedShare(
+                                        new ProductId(new UUID(0, 1)), null, 0, 29_000, null)),
+                        null,
+                        end,
+                        now,
+                        null));
         QUEUES.send(
-                new QueueEvent.AllocationEnding(event, customer, 4, "Spring", List.of(new QueueEvent.OfferedShare(new ProductId(new UUID(0, 1)), null, 1, 29_000, null)), null, end, now));
+                new QueueEvent.AllocationEnding(
+                        event,
+                        customer,
+                        4,
+                        "Spring",
+                        List.of(
+                                new QueueEvent.OfferedShare(
+                                        new ProductId(new UUID(0, 1)), null, 1, 29_000, null)),
+                        null,
+                        end,
+                        now));
         QUEUES.send(new QueueEvent.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
         QUEUES.send(new QueueEvent.WishNotGranted(event, customer, 5, "Spring", now, null));
 

@@ -28,6 +28,7 @@ import jakarta.persistence.SchemaValidationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -47,7 +48,6 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reminders of releases and announcements, from the request to the mail provider.
@@ -69,7 +69,8 @@ class TellingCustomersIT {
     private final SaleId release = new SaleId(UUID.randomUUID());
 
     private final ProductId wine = new ProductId(UUID.randomUUID());
-    private final List<SaleLookup.Item> items = new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L)));
+    private final List<SaleLookup.Item> items =
+            new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L)));
     private final UUID group = UUID.randomUUID();
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
@@ -139,7 +140,8 @@ class TellingCustomersIT {
     @Test
     void an_offer_has_one_reminder_which_begins_with_the_wine_that_the_customer_waits_for() {
         var first = new ProductId(UUID.randomUUID());
-        SHOP.wines.put(first, new WineLookup(first, LocalizedText.of("Chablis"), 40_000, 1, 750, true, 5));
+        SHOP.wines.put(
+                first, new WineLookup(first, LocalizedText.of("Chablis"), 40_000, 1, 750, true, 5));
         items.addFirst(new SaleLookup.Item(first, null));
         var customer = customer();
         subscribe(customer);
@@ -147,7 +149,13 @@ class TellingCustomersIT {
         opensIn(Duration.ofMinutes(10));
         timer.run();
 
-        var facts = JsonMapper.shared().readTree(jdbc.sql("select facts::text from mail where customer_id = ?").param(customer.value()).query(String.class).single());
+        var facts =
+                JsonMapper.shared()
+                        .readTree(
+                                jdbc.sql("select facts::text from mail where customer_id = ?")
+                                        .param(customer.value())
+                                        .query(String.class)
+                                        .single());
         assertThat(facts.at("/wine/productId").asString()).isEqualTo(wine.toString());
         assertThat(facts.at("/otherWines/0/productId").asString()).isEqualTo(first.toString());
     }

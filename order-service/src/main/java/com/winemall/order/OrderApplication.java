@@ -90,7 +90,11 @@ public class OrderApplication {
             requests.requestMatchers(HttpMethod.DELETE, "/api/customers/*/unpaid-limit")
                     .hasRole("ADMIN");
             requests.requestMatchers(
-                            "/api/customers/**", "/api/events/*/reviews", "/api/events/*/related-entries", "/api/events/*/exclusions/*", "/api/orders/*/clearance")
+                            "/api/customers/**",
+                            "/api/events/*/reviews",
+                            "/api/events/*/related-entries",
+                            "/api/events/*/exclusions/*",
+                            "/api/orders/*/clearance")
                     .hasRole("SUPPORT");
             requests.requestMatchers("/api/today", "/api/orders/changes", "/api/orders/*/actions")
                     .hasAnyRole("CELLAR", "SUPPORT");

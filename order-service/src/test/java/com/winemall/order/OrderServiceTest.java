@@ -1,6 +1,7 @@
 package com.winemall.order;
 
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.sales.HeldBeacon;
 import com.winemall.order.sales.KnownMembers;
 import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.settings.LocalMall;
@@ -20,7 +21,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.test.context.ActiveProfiles;
-import com.winemall.order.sales.HeldBeacon;
 import org.springframework.test.context.TestPropertySource;
 
 /// Starts the service with the settings of the local mall, once for all tests. The payment provider

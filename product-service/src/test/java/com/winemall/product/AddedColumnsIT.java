@@ -97,7 +97,15 @@ class AddedColumnsIT {
     private void allotAndReturn(ProductId wine) {
         var event = new SaleId(UUID.randomUUID());
 
-        assertThat(reply(new AllotStock(new CommandId(event + "/allot"), event, wine, 1, null, null)))
+        assertThat(
+                        reply(
+                                new AllotStock(
+                                        new CommandId(event + "/allot"),
+                                        event,
+                                        wine,
+                                        1,
+                                        null,
+                                        null)))
                 .isInstanceOf(StockAllotted.class);
         assertThat(reply(new ReturnAllotment(new CommandId(event + "/return"), event)))
                 .isInstanceOf(AllotmentReturned.class);

@@ -9,6 +9,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.reply.OrderReply;
@@ -16,6 +17,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.ReceiveStockHandler;
 import com.winemall.product.stock.SellAtCounterHandler;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.Taking;
@@ -33,11 +35,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.beans.factory.annotation.Autowired;
-import com.winemall.product.stock.ReceiveStockHandler;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @ServiceTest

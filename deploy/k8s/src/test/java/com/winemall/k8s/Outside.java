@@ -93,7 +93,8 @@ final class Outside implements Check {
 
     private static boolean callsBeacon(Workload service) {
         return service.module().equals("order-service")
-                && service.environment().getProperty("winemall.beacon.enabled", Boolean.class, true);
+                && service.environment()
+                        .getProperty("winemall.beacon.enabled", Boolean.class, true);
     }
 
     private static boolean callsCompany(Workload service) {

@@ -26,8 +26,10 @@ class LiveRoute implements DirectRoute {
 
     private static final String FOR_MEMBERS = "/api/orders/live";
     private static final String FOR_ALL = "/api/live";
+
     /// An entry for twelve wines takes a little more than half of this.
     private static final int FRAME_BYTES_MAX = 2048;
+
     private static final String BEARER = "bearer";
 
     private final Callers callers;

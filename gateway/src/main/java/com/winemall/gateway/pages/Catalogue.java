@@ -7,6 +7,7 @@ import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
 import com.winemall.gateway.shared.SharedAnswers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -16,9 +17,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
-import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads wines and sales for the heads of pages and for the sitemap, as a visitor would.
 @Component
@@ -70,7 +70,12 @@ class Catalogue {
         }
         return release.path("items")
                 .valueStream()
-                .<JsonNode>map(item -> JsonMapper.shared().createObjectNode().setAll((ObjectNode) release).putNull("price").setAll((ObjectNode) item))
+                .<JsonNode>map(item ->
+                        JsonMapper.shared()
+                                .createObjectNode()
+                                .setAll((ObjectNode) release)
+                                .putNull("price")
+                                .setAll((ObjectNode) item))
                 .toList();
     }
 

@@ -116,7 +116,8 @@ class Heads {
     /// An offer of several wines has its own name, and neither one price nor one product.
     private Head ofRelease(String key, PageAddress address, JsonNode wine, JsonNode release) {
         if (release.path("items").size() < 2) {
-            return head(key, address, wine, offer(wine, release), dateAndPrice(address, wine, release));
+            return head(
+                    key, address, wine, offer(wine, release), dateAndPrice(address, wine, release));
         }
         var name = release.path("name").asString();
         return new Head(
@@ -130,7 +131,8 @@ class Heads {
 
     private String start(PageAddress address, JsonNode release) {
         var start = Instant.parse(release.path("startsAt").asString());
-        return TEXTS.datePattern(language(address), "release.date").format(start.atZone(settings.get().zone()));
+        return TEXTS.datePattern(language(address), "release.date")
+                .format(start.atZone(settings.get().zone()));
     }
 
     private String tags(Head head) {

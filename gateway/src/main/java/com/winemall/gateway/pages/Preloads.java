@@ -63,7 +63,9 @@ class Preloads {
                 .flatMap(path -> read(path.replace("{id}", address.id()), member, missing))
                 .flatMap(answer ->
                         answer.path().startsWith(RELEASES)
-                                ? winesOf(answer).flatMap(wine -> read(wine, member, missing)).startWith(answer)
+                                ? winesOf(answer)
+                                        .flatMap(wine -> read(wine, member, missing))
+                                        .startWith(answer)
                                 : Flux.just(answer))
                 .take(Catalogue.TIMEOUT)
                 .doOnNext(answer -> missing.remove(answer.path()))

@@ -28,6 +28,7 @@ import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.PurchaseVat;
+import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
@@ -101,7 +102,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.winemall.contracts.order.QueueEvent;
 import java.util.UUID;
 
 /// Samples of every message type, which the golden files contain as JSON. Ids and numbers in one
@@ -355,11 +355,28 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
-                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), 12, AT, AT, null));
+                new AllocationOffered(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)),
+                        12,
+                        AT,
+                        AT,
+                        null));
         add(
                 Topics.ORDER_QUEUES,
                 "cases",
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)), 12, AT, AT));
+                new AllocationEnding(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)),
+                        12,
+                        AT,
+                        AT));
         var returned = new PricedLine(MARGAUX, LocalizedText.of("Margaux"), 600_000, 1);
         add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(
@@ -475,10 +492,27 @@ final class Samples {
         add(Topics.ORDER_QUEUES, new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
                 Topics.ORDER_QUEUES,
-                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)), null, AT, AT, null));
+                new AllocationOffered(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)),
+                        null,
+                        AT,
+                        AT,
+                        null));
         add(
                 Topics.ORDER_QUEUES,
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)), null, AT, AT));
+                new AllocationEnding(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)),
+                        null,
+                        AT,
+                        AT));
         add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
         add(Topics.ORDER_QUEUES, new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
 
@@ -571,7 +605,10 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
-add(Topics.ORDER_QUEUES, "titled", new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));
@@ -616,12 +653,29 @@ add(Topics.ORDER_QUEUES, "titled", new BallotLost(EVENT, CUSTOMER, 0, "12월 배
         add(Topics.PRODUCT_COMMANDS, new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, WRITTEN_OFF));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES));
         var item = new SaleId(UUID.fromString("01950000-0000-7000-8000-0000000000e2"));
-        add(Topics.PRODUCT_COMMANDS, "item", new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, EVENT));
-        add(Topics.PRODUCT_COMMANDS, "item", new AllotStock(ALLOTMENT, item, MARGAUX, 500, 390_000L, EVENT));
-        add(Topics.PRODUCT_COMMANDS, "item", new ReleaseStock(new CommandId("release"), ORDER, List.of(new OrderLine(MARGAUX, 2, null, item))));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "item",
+                new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, EVENT));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "item",
+                new AllotStock(ALLOTMENT, item, MARGAUX, 500, 390_000L, EVENT));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "item",
+                new ReleaseStock(
+                        new CommandId("release"),
+                        ORDER,
+                        List.of(new OrderLine(MARGAUX, 2, null, item))));
         add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, EVENT, 1, MARGAUX, 500, null));
-        add(Topics.PRODUCT_COMMANDS, new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, 390_000L, null));
-        add(Topics.PRODUCT_COMMANDS, "bare", new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, null, null));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, 390_000L, null));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "bare",
+                new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, null, null));
         add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, EVENT));
         add(
                 Topics.PRODUCT_COMMANDS,
@@ -719,15 +773,41 @@ add(Topics.ORDER_QUEUES, "titled", new BallotLost(EVENT, CUSTOMER, 0, "12월 배
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)), null, AT, AT, null));
+                new AllocationOffered(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)),
+                        null,
+                        AT,
+                        AT,
+                        null));
         add(
                 Topics.ORDER_QUEUES,
                 "described",
-                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)), null, AT, AT, "A great year."));
+                new AllocationOffered(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)),
+                        null,
+                        AT,
+                        AT,
+                        "A great year."));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)), null, AT, AT));
+                new AllocationEnding(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)),
+                        null,
+                        AT,
+                        AT));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",

@@ -444,12 +444,14 @@ class AdmissionServiceIT {
                             Lottery.WINDOW_MIN));
         }
 
-        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
+        transaction.executeWithoutResult(
+                _ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
         awaitWares(pool, 2);
         assertNoDrift(pool);
         forget(pool);
         assertNoDrift(pool);
-        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
+        transaction.executeWithoutResult(
+                _ -> admissions.reduce(Map.of(winner.reference(), Map.of(pool, 2))));
         release(winner);
 
         awaitWares(pool, 3);

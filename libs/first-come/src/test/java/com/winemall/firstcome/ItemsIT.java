@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.admission.Statistics;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
@@ -21,7 +22,6 @@ import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.PoolAudits;
@@ -30,17 +30,17 @@ import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.UUID;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Pools with several items.
@@ -77,7 +77,9 @@ class ItemsIT {
         var results = crowd(people(100), _ -> enter(click(ALL, 1, 2, 1)));
 
         assertThat(results).filteredOn(SoldOut.class::isInstance).hasSize(90);
-        assertThat(admissions.admitted(pool, 9, 1)).extracting(Admission::number).containsExactly(10L, 10L, 10L);
+        assertThat(admissions.admitted(pool, 9, 1))
+                .extracting(Admission::number)
+                .containsExactly(10L, 10L, 10L);
         assertFree(20, 0, 20);
     }
 
@@ -96,7 +98,8 @@ class ItemsIT {
         assertThat(enter(click)).isEqualTo(again);
         assertThat(service.status(pool, click.person())).isEqualTo(again);
         assertThat(service.leave(pool, click.person(), 3)).isEqualTo(LeaveResult.LEFT);
-        transaction.executeWithoutResult(_ -> admissions.release(List.of(first.admission().reference()), "timedOut"));
+        transaction.executeWithoutResult(
+                _ -> admissions.release(List.of(first.admission().reference()), "timedOut"));
         assertFree(3, 0, 0, 2);
         var served = (Admitted) service.status(pool, click.person());
         assertThat(served.lines()).extracting(Admission::item).containsExactly(2);
@@ -104,7 +107,8 @@ class ItemsIT {
         assertThat(((Admitted) enter(click)).lines()).isEqualTo(second.lines());
         assertThat(statistics.of(pool).totals()).containsEntry("timedOut", 1L);
 
-        transaction.executeWithoutResult(_ -> admissions.reduce(Map.of(click.reference(), Map.of(pool, 2, items.get(1), 0))));
+        transaction.executeWithoutResult(_ ->
+                admissions.reduce(Map.of(click.reference(), Map.of(pool, 2, items.get(1), 0))));
         assertFree(3, 1, 0, 2);
     }
 
@@ -126,7 +130,10 @@ class ItemsIT {
     void a_click_that_is_stored_twice_counts_once() {
         open(2, 2, 0);
         var click = click(WHAT_IS_LEFT, 2, 1, 1);
-        var entry = scripts.enter(pool, List.of(click), null, UUID::toString, () -> "").entries().getFirst();
+        var entry =
+                scripts.enter(pool, List.of(click), null, UUID::toString, () -> "")
+                        .entries()
+                        .getFirst();
 
         assertThat(writer.write(List.of(entry, entry))).isEmpty();
         assertThat(writer.write(List.of(entry))).isEmpty();
@@ -147,7 +154,8 @@ class ItemsIT {
         assertThat(owner.unserved).contains(waiter.person());
         assertThat(enter(waiter)).isEqualTo(new SoldOut());
         loseRedis();
-        transaction.executeWithoutResult(_ -> admissions.release(List.of(winner.admission().reference()), "cancelled"));
+        transaction.executeWithoutResult(
+                _ -> admissions.release(List.of(winner.admission().reference()), "cancelled"));
         assertFree(0, 3);
         var later = (Admitted) enter(click(WHAT_IS_LEFT, 1, 1));
         assertThat(later.lines()).extracting(Admission::item).containsExactly(1);
@@ -169,7 +177,8 @@ class ItemsIT {
         assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Admitted.class);
         assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isInstanceOf(Admitted.class);
 
-        redis.opsForHash().increment(PoolKeys.of(pool.toString(), "pool"), "takenAt:1", -60_000_000);
+        redis.opsForHash()
+                .increment(PoolKeys.of(pool.toString(), "pool"), "takenAt:1", -60_000_000);
 
         assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isEqualTo(new BelowMinimum(3));
         assertThat(enter(click(ALL, 3, 0))).isInstanceOf(Admitted.class);
@@ -184,16 +193,30 @@ class ItemsIT {
         var first = ((Admitted) enter(click(ALL, 0, 3))).admission();
         transaction.executeWithoutResult(_ -> admissions.sell(List.of(first.reference()), "paid"));
         var rare = click(ALL, 1, 0).lines();
-        var second = new Arrival(first.person(), UUID.randomUUID(), "again", rare, minimum, ALL, null, null, Duration.ofMinutes(1));
+        var second =
+                new Arrival(
+                        first.person(),
+                        UUID.randomUUID(),
+                        "again",
+                        rare,
+                        minimum,
+                        ALL,
+                        null,
+                        null,
+                        Duration.ofMinutes(1));
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(enter(second)).isEqualTo(new BelowMinimum(3)));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(enter(second)).isEqualTo(new BelowMinimum(3)));
     }
 
     @Test
     void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave() {
         opensAt = Instant.now().plusSeconds(3);
         var nextWave = opensAt.plusSeconds(3_600);
-        waves = List.of(new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 3))), new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 4))));
+        waves =
+                List.of(
+                        new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 3))),
+                        new Wave(3, opensAt, List.of(new Wave.Kept(nextWave, 4))));
         open(5, 5);
         var clicks = Stream.generate(() -> click(WHAT_IS_LEFT, 1, 1)).limit(3).toList();
         service.attempt(pool, clicks);
@@ -203,15 +226,28 @@ class ItemsIT {
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).entries() == 0);
         loseRedis();
 
-        assertThat(Admission.byReference(admissions.admitted(pool, 0, 9))).extracting(List::size).containsExactly(2, 1);
-        assertThat(clicks.stream().map(it -> service.status(pool, it.person()))).contains(new Waiting(Map.of(0, 1L, 1, 2L), true));
+        assertThat(Admission.byReference(admissions.admitted(pool, 0, 9)))
+                .extracting(List::size)
+                .containsExactly(2, 1);
+        assertThat(clicks.stream().map(it -> service.status(pool, it.person())))
+                .contains(new Waiting(Map.of(0, 1L, 1, 2L), true));
         assertFree(3, 4);
     }
 
     private void open(int... quantities) {
         for (int quantity : quantities) {
             items.add(items.isEmpty() ? pool : UUID.randomUUID());
-            pools.open(new PoolTerms(pool, items.getLast(), items.size() - 1, quantity, 3, true, 0, opensAt, null));
+            pools.open(
+                    new PoolTerms(
+                            pool,
+                            items.getLast(),
+                            items.size() - 1,
+                            quantity,
+                            3,
+                            true,
+                            0,
+                            opensAt,
+                            null));
         }
         awaitItems();
     }
@@ -227,8 +263,22 @@ class ItemsIT {
     }
 
     private Arrival click(boolean acceptsFewer, int... units) {
-        var lines = IntStream.range(0, units.length).mapToObj(i -> new Arrival.Line(i, units[i], 1, waves.isEmpty() ? null : waves.get(i))).toList();
-        return new Arrival(UUID.randomUUID(), UUID.randomUUID(), "key", lines, minimum, acceptsFewer, null, null, Duration.ofMinutes(1));
+        var lines =
+                IntStream.range(0, units.length)
+                        .mapToObj(i ->
+                                new Arrival.Line(
+                                        i, units[i], 1, waves.isEmpty() ? null : waves.get(i)))
+                        .toList();
+        return new Arrival(
+                UUID.randomUUID(),
+                UUID.randomUUID(),
+                "key",
+                lines,
+                minimum,
+                acceptsFewer,
+                null,
+                null,
+                Duration.ofMinutes(1));
     }
 
     private AdmissionResult enter(Arrival click) {
@@ -236,16 +286,28 @@ class ItemsIT {
     }
 
     private void awaitSettled(UUID item) {
-        await().atMost(TIMEOUT).until(() -> pools.find(item).orElseThrow().state() == PoolState.SETTLED);
-        assertThat(jdbc.sql("select count(*) from settled where pool_id = ?").param(item).query(Long.class).single()).isOne();
+        await().atMost(TIMEOUT)
+                .until(() -> pools.find(item).orElseThrow().state() == PoolState.SETTLED);
+        assertThat(
+                        jdbc.sql("select count(*) from settled where pool_id = ?")
+                                .param(item)
+                                .query(Long.class)
+                                .single())
+                .isOne();
     }
 
     private void assertFree(long... units) {
-        await().atMost(TIMEOUT).untilAsserted(() -> {
-            for (int i = 0; i < units.length; i++) {
-                var audit = audits.audit(items.get(i)).orElseThrow();
-                assertThat(List.of(audit.redis().free(), audit.database().free(), audit.drift())).containsExactly(units[i], units[i], 0L);
-            }
-        });
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> {
+                    for (int i = 0; i < units.length; i++) {
+                        var audit = audits.audit(items.get(i)).orElseThrow();
+                        assertThat(
+                                        List.of(
+                                                audit.redis().free(),
+                                                audit.database().free(),
+                                                audit.drift()))
+                                .containsExactly(units[i], units[i], 0L);
+                    }
+                });
     }
 }

@@ -57,12 +57,16 @@ final class ModelItem {
     }
 
     @Nullable Asked waitsFor(UUID person, String request) {
-        return waits(person) && !request.isEmpty() && request.equals(live(person).request) ? live(person).asked : null;
+        return waits(person) && !request.isEmpty() && request.equals(live(person).request)
+                ? live(person).asked
+                : null;
     }
 
     boolean hasEnough(UUID person, int wanted) {
         var stand = standOf(person);
-        return stand.live == null ? stand.bought > 0 && stand.bought + wanted > perPerson : stand.live.admitted;
+        return stand.live == null
+                ? stand.bought > 0 && stand.bought + wanted > perPerson
+                : stand.live.admitted;
     }
 
     boolean fits(Asked asked) {

@@ -1,15 +1,15 @@
 package com.winemall.firstcome;
 
 import com.winemall.firstcome.ModelItem.Asked;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.ArrayList;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A simple model of a pool, to compare the scripts with.
 final class ModelPool {
@@ -24,7 +24,9 @@ final class ModelPool {
 
     /// @param wanted the units for each item; 0 for none
     String enter(UUID person, String request, List<Integer> wanted, boolean acceptsFewer) {
-        return state.equals("CLOSED") ? "CLOSED" : new Click(person, request, wanted, acceptsFewer).decide();
+        return state.equals("CLOSED")
+                ? "CLOSED"
+                : new Click(person, request, wanted, acceptsFewer).decide();
     }
 
     private final class Click {
@@ -48,7 +50,9 @@ final class ModelPool {
                 return "UNWRITTEN";
             }
             boolean isAnswered = any(it -> it.answer(person, request) != null);
-            boolean waitsForOther = any(it -> it.waitsFor(person, request) != null) && differs(it -> it.waitsFor(person, request));
+            boolean waitsForOther =
+                    any(it -> it.waitsFor(person, request) != null)
+                            && differs(it -> it.waitsFor(person, request));
             if (waitsForOther && !isAnswered) {
                 return "KEY_REUSED";
             }
@@ -56,7 +60,9 @@ final class ModelPool {
                 return waiting();
             }
             if (isAnswered) {
-                return waitsForOther || differs(it -> it.answer(person, request)) ? "KEY_REUSED" : "SAME";
+                return waitsForOther || differs(it -> it.answer(person, request))
+                        ? "KEY_REUSED"
+                        : "SAME";
             }
             if (any(it -> it.hasEnough(person, wanted.get(it.position)))) {
                 return "ALREADY";
@@ -64,8 +70,11 @@ final class ModelPool {
             if (state.equals("PAUSED")) {
                 return "PAUSED";
             }
-            return lines.stream().filter(it -> wanted.get(it.position) > it.perPerson).findFirst()
-                    .map(it -> "TOO_MANY " + it.perPerson).orElseGet(this::place);
+            return lines.stream()
+                    .filter(it -> wanted.get(it.position) > it.perPerson)
+                    .findFirst()
+                    .map(it -> "TOO_MANY " + it.perPerson)
+                    .orElseGet(this::place);
         }
 
         private String place() {
@@ -88,12 +97,17 @@ final class ModelPool {
 
         /// A person who accepts fewer may have asked for items of which the pool kept no record.
         private boolean differs(Function<ModelItem, @Nullable Asked> before) {
-            return any(it -> before.apply(it) == null ? !acceptsFewer && lines.contains(it) : !asked(it).equals(before.apply(it)));
+            return any(it ->
+                    before.apply(it) == null
+                            ? !acceptsFewer && lines.contains(it)
+                            : !asked(it).equals(before.apply(it)));
         }
 
         private String waiting() {
             Map<Integer, Integer> positions = new TreeMap<>();
-            items.stream().filter(it -> it.waits(person)).forEach(it -> positions.put(it.position, it.positionOf(person)));
+            items.stream()
+                    .filter(it -> it.waits(person))
+                    .forEach(it -> positions.put(it.position, it.positionOf(person)));
             return "WAITING " + positions;
         }
 

@@ -9,11 +9,13 @@ import com.winemall.firstcome.pool.Entry;
 import com.winemall.firstcome.pool.Entry.Change;
 import com.winemall.firstcome.pool.Entry.Changed;
 import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.RedisPool;
 import com.winemall.firstcome.redis.ScriptReply;
 import com.winemall.redis.Redis;
 import com.winemall.test.Backends;
@@ -26,16 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.redis.RedisPool;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /// Random calls of the scripts and of a simple model must have the same results.
@@ -134,7 +134,13 @@ class ScriptsAgainstModelIT {
             var person = anybody();
             var request = random.nextBoolean() ? "" : "request " + random.nextInt(3);
             int surely = random.nextInt(model.items.size());
-            var wanted = model.items.stream().map(it -> it.position == surely ? 1 + random.nextInt(3) : random.nextInt(perPerson + 1)).toList();
+            var wanted =
+                    model.items.stream()
+                            .map(it ->
+                                    it.position == surely
+                                            ? 1 + random.nextInt(3)
+                                            : random.nextInt(perPerson + 1))
+                            .toList();
             boolean acceptsFewer = random.nextInt(3) == 0;
             note(
                     "enter "
@@ -149,8 +155,13 @@ class ScriptsAgainstModelIT {
                             person,
                             UUID.randomUUID(),
                             request.isEmpty() ? null : request,
-                            model.items.stream().map(it -> new Arrival.Line(it.position, wanted.get(it.position), 1, null)).toList(),
- 0, acceptsFewer,
+                            model.items.stream()
+                                    .map(it ->
+                                            new Arrival.Line(
+                                                    it.position, wanted.get(it.position), 1, null))
+                                    .toList(),
+                            0,
+                            acceptsFewer,
                             null,
                             null,
                             Lottery.WINDOW_MIN);
@@ -171,7 +182,12 @@ class ScriptsAgainstModelIT {
                     note(entry);
                     assertThat(entry.changes().getFirst().change()).hasToString(reply.text(0));
                     yield entry.changes().stream()
-                            .map(it -> it.change() + " " + (it.units() > 0 ? it.admission().ticket() : it.position()))
+                            .map(it ->
+                                    it.change()
+                                            + " "
+                                            + (it.units() > 0
+                                                    ? it.admission().ticket()
+                                                    : it.position()))
                             .collect(Collectors.joining(", "));
                 }
                 case "WAITING" -> "WAITING " + new TreeMap<>(reply.positions(1));
@@ -195,7 +211,8 @@ class ScriptsAgainstModelIT {
             var reply =
                     scripts.end(
                             new UnsyncedEnd(
-                                    poolId, place.item(),
+                                    poolId,
+                                    place.item(),
                                     place.ticket(),
                                     place.person(),
                                     place.quantity(),
@@ -206,14 +223,19 @@ class ScriptsAgainstModelIT {
 
             assertServed(
                     reply.entries(1),
-                    model.items.get(place.item()).end(place.person(), place.ticket(), place.quantity(), back, what));
+                    model.items
+                            .get(place.item())
+                            .end(place.person(), place.ticket(), place.quantity(), back, what));
         }
 
         private void leave() {
             var person = anybody();
             note("leave " + people.indexOf(person));
             Integer only = random.nextBoolean() ? null : random.nextInt(model.items.size());
-            var queues = model.items.stream().filter(it -> it.waits(person) && (only == null || only == it.position)).toList();
+            var queues =
+                    model.items.stream()
+                            .filter(it -> it.waits(person) && (only == null || only == it.position))
+                            .toList();
             boolean waits = !queues.isEmpty();
 
             var reply = scripts.leave(poolId, person, person.toString(), only);
@@ -221,9 +243,14 @@ class ScriptsAgainstModelIT {
             assertThat(reply.text(0)).as(story()).isEqualTo(waits ? "LEFT" : "NOT_ENTERED");
             if (waits) {
                 var entries = reply.entries(1);
-                assertThat(entries.getFirst().changes()).hasSameSizeAs(queues).extracting(Changed::change).containsOnly(Change.LEFT);
+                assertThat(entries.getFirst().changes())
+                        .hasSameSizeAs(queues)
+                        .extracting(Changed::change)
+                        .containsOnly(Change.LEFT);
                 unwritten.add(entries.getFirst());
-                assertServed(entries.subList(1, entries.size()), queues.stream().flatMap(it -> it.leave(person).stream()).toList());
+                assertServed(
+                        entries.subList(1, entries.size()),
+                        queues.stream().flatMap(it -> it.leave(person).stream()).toList());
             }
         }
 
@@ -236,7 +263,11 @@ class ScriptsAgainstModelIT {
             List<Long> served = new ArrayList<>();
             for (var it : model.items) {
                 long before = it.quantity;
-                served.addAll(it.position == changed ? it.follow(closesAlone ? "CLOSED" : state, Math.max(0, before + more)) : it.follow(state, before));
+                served.addAll(
+                        it.position == changed
+                                ? it.follow(
+                                        closesAlone ? "CLOSED" : state, Math.max(0, before + more))
+                                : it.follow(state, before));
                 overbooked += Math.max(0, before - it.quantity);
             }
             var entries = scripts.update(row()).entries(1);
@@ -263,7 +294,9 @@ class ScriptsAgainstModelIT {
 
             for (var changed : changes(written).toList()) {
                 long ticket = changed.admission().ticket();
-                if (changes(unwritten).noneMatch(next -> next.admission().ticket() == ticket && next.units() > 0)) {
+                if (changes(unwritten)
+                        .noneMatch(
+                                next -> next.admission().ticket() == ticket && next.units() > 0)) {
                     model.items.get(changed.admission().item()).written(ticket);
                 }
             }
@@ -285,19 +318,40 @@ class ScriptsAgainstModelIT {
 
         private void compare() {
             var pool = scripts.read(poolId);
-            assertThat(List.of(pool.state(), pool.entries())).as(story()).isEqualTo(List.of(model.state, (long) unwritten.size()));
+            assertThat(List.of(pool.state(), pool.entries()))
+                    .as(story())
+                    .isEqualTo(List.of(model.state, (long) unwritten.size()));
             for (var it : model.items) {
                 var item = pool.item(it.position);
-                long unwrittenUnits = changes(unwritten).filter(change -> change.admission().item() == it.position).mapToLong(Changed::units).sum();
-                assertThat(item).as(story()).isEqualTo(new RedisPool.Item(!it.state.equals("CLOSED"), it.waiting(), it.quantity, it.free, it.held, it.sold, it.withdrawn, unwrittenUnits));
-                assertThat(item.free() + item.held() + item.sold() + item.withdrawn()).as(story()).isEqualTo(item.quantity());
+                long unwrittenUnits =
+                        changes(unwritten)
+                                .filter(change -> change.admission().item() == it.position)
+                                .mapToLong(Changed::units)
+                                .sum();
+                assertThat(item)
+                        .as(story())
+                        .isEqualTo(
+                                new RedisPool.Item(
+                                        !it.state.equals("CLOSED"),
+                                        it.waiting(),
+                                        it.quantity,
+                                        it.free,
+                                        it.held,
+                                        it.sold,
+                                        it.withdrawn,
+                                        unwrittenUnits));
+                assertThat(item.free() + item.held() + item.sold() + item.withdrawn())
+                        .as(story())
+                        .isEqualTo(item.quantity());
                 assertThat(item.free() + overbooked).as(story()).isNotNegative();
             }
         }
 
         private void note(Entry entry) {
             unwritten.add(entry);
-            entry.changes().stream().filter(it -> it.units() > 0).forEach(it -> admitted.put(it.admission().ticket(), it.admission()));
+            entry.changes().stream()
+                    .filter(it -> it.units() > 0)
+                    .forEach(it -> admitted.put(it.admission().ticket(), it.admission()));
         }
 
         private void note(String call) {
@@ -322,7 +376,16 @@ class ScriptsAgainstModelIT {
         private PoolRow row() {
             return new PoolRow(
                     poolId,
-                    model.items.stream().map(it -> new ItemRow(poolId, it.position, it.quantity, 0, perPerson, PoolState.valueOf(it.state))).toList(),
+                    model.items.stream()
+                            .map(it ->
+                                    new ItemRow(
+                                            poolId,
+                                            it.position,
+                                            it.quantity,
+                                            0,
+                                            perPerson,
+                                            PoolState.valueOf(it.state)))
+                            .toList(),
                     hasQueue,
                     0,
                     Instant.EPOCH,

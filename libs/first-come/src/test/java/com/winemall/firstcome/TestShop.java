@@ -52,7 +52,11 @@ class TestShop {
             places.stream()
                     .filter(place -> unwelcome.contains(place.person()))
                     .forEach(place -> refused.put(place, "UNWELCOME"));
-            var welcome = Admission.byReference(places).stream().map(List::getFirst).filter(place -> !refused.containsKey(place)).toList();
+            var welcome =
+                    Admission.byReference(places).stream()
+                            .map(List::getFirst)
+                            .filter(place -> !refused.containsKey(place))
+                            .toList();
             // Fails if an admission is passed twice.
             jdbc.sql(
                             """

@@ -5,8 +5,8 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Units;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Mails to a customer who is in a queue, or on the list of an allocation.
@@ -33,7 +33,8 @@ public sealed interface OfferMail extends MailContent {
     /// @param message the merchant's words; absent if a release was closed or deleted before it
     ///   opened
     /// @param othersStay true if only this wine of an offer was called off
-    record SaleCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine, boolean othersStay)
+    record SaleCalledOff(
+            String name, @Nullable String message, @Nullable LocalizedText wine, boolean othersStay)
             implements AboutOffer {}
 
     /// @param path of the page that shows the place

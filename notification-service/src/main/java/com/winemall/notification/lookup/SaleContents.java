@@ -4,8 +4,8 @@ import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.starter.calls.api.WineLookup;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Turns what was looked up into the parts of a mail.
@@ -24,7 +24,15 @@ public final class SaleContents {
     /// product-service.
     public static List<NoticeMail.ShownWine> shown(SaleLookup sale, Lookups lookups) {
         return sale.items().stream()
-                .flatMap(item -> lookups.wine(item.productId()).map(wine -> shownAt(wine, Objects.requireNonNullElse(item.price(), wine.price()))).stream())
+                .flatMap(item ->
+                        lookups
+                                .wine(item.productId())
+                                .map(wine ->
+                                        shownAt(
+                                                wine,
+                                                Objects.requireNonNullElse(
+                                                        item.price(), wine.price())))
+                                .stream())
                 .toList();
     }
 

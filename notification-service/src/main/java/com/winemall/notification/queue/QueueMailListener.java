@@ -35,7 +35,13 @@ class QueueMailListener extends MailListener<QueueEvent> {
 
     private static List<OfferMail.Share> shares(List<QueueEvent.OfferedShare> shares) {
         return shares.stream()
-                .map(it -> new OfferMail.Share(it.productId(), it.wine(), it.quantity(), new Amount(it.price()), it.packSize()))
+                .map(it ->
+                        new OfferMail.Share(
+                                it.productId(),
+                                it.wine(),
+                                it.quantity(),
+                                new Amount(it.price()),
+                                it.packSize()))
                 .toList();
     }
 
@@ -47,7 +53,8 @@ class QueueMailListener extends MailListener<QueueEvent> {
                 new Addressee.Customer(event.customerId()),
                 switch (event) {
                     case QueueEvent.SaleCalledOff it ->
-                            new OfferMail.SaleCalledOff(it.eventName(), it.message(), it.wine(), it.ticket() > 0);
+                            new OfferMail.SaleCalledOff(
+                                    it.eventName(), it.message(), it.wine(), it.ticket() > 0);
                     case QueueEvent.QueueJoined it ->
                             new OfferMail.QueueJoined(
                                     it.eventName(),
@@ -58,9 +65,18 @@ class QueueMailListener extends MailListener<QueueEvent> {
                     case QueueEvent.QueueClosed it ->
                             new OfferMail.QueueClosed(it.eventName(), false, it.wine());
                     case QueueEvent.AllocationOffered it ->
-                            new OfferMail.AllocationOffered(it.eventName(), shares(it.shares()), it.minimumBottles(), it.until(), it.message());
+                            new OfferMail.AllocationOffered(
+                                    it.eventName(),
+                                    shares(it.shares()),
+                                    it.minimumBottles(),
+                                    it.until(),
+                                    it.message());
                     case QueueEvent.AllocationEnding it ->
-                            new OfferMail.AllocationReminder(it.eventName(), shares(it.shares()), it.minimumBottles(), it.until());
+                            new OfferMail.AllocationReminder(
+                                    it.eventName(),
+                                    shares(it.shares()),
+                                    it.minimumBottles(),
+                                    it.until());
                     case QueueEvent.AllocationWithdrawn it ->
                             new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
                     case QueueEvent.BallotLost it ->

@@ -1,6 +1,7 @@
 package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.SaleContents;
@@ -8,7 +9,6 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
 import com.winemall.starter.calls.api.SaleLookup;
-import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which reminders of one release are to be written now, and which of the written ones are
@@ -102,7 +101,11 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
 
     Mail mail(MailId id, Wanted wanted, List<NoticeMail.ShownWine> wines) {
         var customer = wanted.customer();
-        var wine = wines.stream().filter(it -> it.productId().equals(customer.wine())).findAny().orElse(wines.getFirst());
+        var wine =
+                wines.stream()
+                        .filter(it -> it.productId().equals(customer.wine()))
+                        .findAny()
+                        .orElse(wines.getFirst());
         var opensAt = openingFor(customer).at();
         var content =
                 new NoticeMail.ReleaseReminder(
@@ -114,9 +117,9 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                         !now.isBefore(opensAt),
                         wanted.moved(),
                         customer.requested(),
- wines.stream().filter(it -> !it.equals(wine)).toList(),
- SaleContents.offerName(release),
- release.entriesUntil());
+                        wines.stream().filter(it -> !it.equals(wine)).toList(),
+                        SaleContents.offerName(release),
+                        release.entriesUntil());
         return new Mail(
                 id,
                 wanted.cause(),

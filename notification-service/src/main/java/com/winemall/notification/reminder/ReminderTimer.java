@@ -2,8 +2,10 @@ package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.NoticeMail.ShownWine;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailSettings;
@@ -25,8 +27,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import com.winemall.notification.content.NoticeMail.ShownWine;
-import com.winemall.notification.lookup.SaleContents;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Compares the reminders with the releases that order-service has now. A reminder is written only
@@ -82,12 +82,11 @@ public class ReminderTimer {
         transaction.executeWithoutResult(_ -> {
             reminders.watch(release);
             var written = reminders.written(release.id());
-            var wanted =
-                    plan.wanted(reminders.interested(release.id(), release.wines()), written);
+            var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
             mails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
             if (!wines.isEmpty()) {
- write(plan, wines, ReminderPlan.toWrite(wanted, written));
- }
+                write(plan, wines, ReminderPlan.toWrite(wanted, written));
+            }
         });
     }
 
@@ -116,9 +115,12 @@ public class ReminderTimer {
                         ? new OfferMail.SaleCalledOff(
                                 watched.name(),
                                 release.map(SaleLookup::calledOff).orElse(null),
-                                watched.wines().size() > 1 ? null : lookups.wine(watched.wines().getFirst())
-                                        .map(WineLookup::title)
-                                        .orElse(null), false)
+                                watched.wines().size() > 1
+                                        ? null
+                                        : lookups.wine(watched.wines().getFirst())
+                                                .map(WineLookup::title)
+                                                .orElse(null),
+                                false)
                         : null;
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {

@@ -18,9 +18,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The tables `watched_release` and `release_reminder`.
@@ -90,7 +90,9 @@ public class Reminders {
                         new Watched(
                                 new SaleId(row.getObject("id", UUID.class)),
                                 row.getString("name"),
-                                Stream.of((UUID[]) row.getArray("product_ids").getArray()).map(ProductId::new).toList(),
+                                Stream.of((UUID[]) row.getArray("product_ids").getArray())
+                                        .map(ProductId::new)
+                                        .toList(),
                                 instant(row, "last_opening")))
                 .list();
     }

@@ -83,7 +83,12 @@ class ReminderPlanTest {
                                 BOTH,
                                 List.of()))
                 .isEmpty();
-        assertThat(plan.mail(MAIL, plan.wanted(BOTH, List.of()).getFirst(), List.of(SaleContents.shownAt(WINE, 70_000))).content())
+        assertThat(
+                        plan.mail(
+                                        MAIL,
+                                        plan.wanted(BOTH, List.of()).getFirst(),
+                                        List.of(SaleContents.shownAt(WINE, 70_000)))
+                                .content())
                 .isEqualTo(
                         new NoticeMail.ReleaseReminder(
                                 RELEASE,
@@ -93,7 +98,10 @@ class ReminderPlanTest {
                                 null,
                                 false,
                                 false,
-                                true, List.of(), null, null));
+                                true,
+                                List.of(),
+                                null,
+                                null));
     }
 
     @Test
@@ -110,7 +118,8 @@ class ReminderPlanTest {
     void a_tier_of_a_group_reminds_only_its_members() {
         var group = new UUID(5, 1);
         var member =
-                new Interested(KIM.id(), KIM.since(), Grade.STANDARD, Set.of(group), false, null, null);
+                new Interested(
+                        KIM.id(), KIM.since(), Grade.STANDARD, Set.of(group), false, null, null);
         var release = release(new Opening(null, group, NOON, false), forAll(minutes(60)));
 
         assertThat(toRemind(at(-10, release), List.of(member, VIP), List.of()))
@@ -183,7 +192,13 @@ class ReminderPlanTest {
 
     private static Interested customer(int number, Grade grade) {
         return new Interested(
-                new CustomerId(new UUID(3, number)), Instant.EPOCH, grade, Set.of(), true, null, null);
+                new CustomerId(new UUID(3, number)),
+                Instant.EPOCH,
+                grade,
+                Set.of(),
+                true,
+                null,
+                null);
     }
 
     private static Written waiting(ReminderPlan plan, Interested customer) {

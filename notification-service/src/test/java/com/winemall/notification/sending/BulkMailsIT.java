@@ -51,7 +51,10 @@ class BulkMailsIT {
                     null,
                     false,
                     false,
-                    true, List.of(), null, null);
+                    true,
+                    List.of(),
+                    null,
+                    null);
 
     private final MailDatabase database = MailDatabase.empty();
 

@@ -33,7 +33,10 @@ class OutdatedMailsIT {
     private final Mail closed =
             mail("noon/queue/7", customer, new OfferMail.QueueClosed("Noon", false, null));
     private final Mail calledOff =
-            mail("noon/queue/0", customer, new OfferMail.SaleCalledOff("Noon", "Corked.", null, false));
+            mail(
+                    "noon/queue/0",
+                    customer,
+                    new OfferMail.SaleCalledOff("Noon", "Corked.", null, false));
 
     @Test
     void a_place_that_is_reported_after_the_call_off_is_withdrawn() {
@@ -49,7 +52,18 @@ class OutdatedMailsIT {
     @Test
     void only_the_call_off_is_sent_of_the_mails_that_wait_about_its_sale() {
         var offer =
-                new OfferMail.AllocationOffered("Noon", List.of(new OfferMail.Share(new ProductId(SomeMails.ORDER.value()), null, 3, new Amount(1), null)), null, SomeMails.DUE, null);
+                new OfferMail.AllocationOffered(
+                        "Noon",
+                        List.of(
+                                new OfferMail.Share(
+                                        new ProductId(SomeMails.ORDER.value()),
+                                        null,
+                                        3,
+                                        new Amount(1),
+                                        null)),
+                        null,
+                        SomeMails.DUE,
+                        null);
         database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
         database.write(List.of(calledOff));
 

@@ -67,7 +67,9 @@ class AnnouncementMailsTest {
                             DUE.plusSeconds(3_600),
                             DUE.plusSeconds(7_200),
                             new AccountLimits(null, true),
-                            DUE.minusSeconds(300), null, null),
+                            DUE.minusSeconds(300),
+                            null,
+                            null),
                     BAROLO);
 
     private ShopSettings settings = TestSettings.KOREAN_SHOP;
@@ -138,7 +140,9 @@ class AnnouncementMailsTest {
         var allocation =
                 write(
                         announcement(
-                                new AnnouncedSale(SALE, false, DUE, null, DUE, null, null, null, null), BAROLO),
+                                new AnnouncedSale(
+                                        SALE, false, DUE, null, DUE, null, null, null, null),
+                                BAROLO),
                         Language.KOREAN);
 
         assertThat(wines.text())
@@ -205,11 +209,16 @@ class AnnouncementMailsTest {
                                 new AccountLimits(DUE, true),
                                 false,
                                 true,
-                                true, List.of(), null, null),
+                                true,
+                                List.of(),
+                                null,
+                                null),
                         Language.ENGLISH);
         var ofNotice =
                 write(
-                        new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, false, List.of(), null, null),
+                        new ReleaseReminder(
+                                SALE, BAROLO, DUE, null, null, false, false, false, List.of(), null,
+                                null),
                         Language.KOREAN);
 
         assertThat(requested.subject()).isEqualTo("[Test Cellar] New time: Barolo 2019");
@@ -233,7 +242,18 @@ class AnnouncementMailsTest {
     void the_offer_of_an_allocation_has_the_picture_and_the_merchants_words(Language language) {
         var email =
                 write(
-                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(BAROLO.productId(), BAROLO.title(), 2, BAROLO.price(), null)), null, DUE, "A <great> year."),
+                        new OfferMail.AllocationOffered(
+                                "Spring",
+                                List.of(
+                                        new OfferMail.Share(
+                                                BAROLO.productId(),
+                                                BAROLO.title(),
+                                                2,
+                                                BAROLO.price(),
+                                                null)),
+                                null,
+                                DUE,
+                                "A <great> year."),
                         language);
 
         assertThat(email.text()).contains("A <great> year.\n\n");
@@ -242,17 +262,44 @@ class AnnouncementMailsTest {
 
     @Test
     void the_mails_of_a_ballot_show_all_wines_and_do_not_ask_to_be_quick() {
-        var reminder = write(new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, true, List.of(CHABLIS), "Spring", DUE), Language.ENGLISH);
-        var announced = write(announcement(new AnnouncedSale(SALE, true, DUE, null, DUE, null, null, "Spring", DUE), BAROLO, CHABLIS), Language.ENGLISH);
+        var reminder =
+                write(
+                        new ReleaseReminder(
+                                SALE,
+                                BAROLO,
+                                DUE,
+                                null,
+                                null,
+                                false,
+                                false,
+                                true,
+                                List.of(CHABLIS),
+                                "Spring",
+                                DUE),
+                        Language.ENGLISH);
+        var announced =
+                write(
+                        announcement(
+                                new AnnouncedSale(
+                                        SALE, true, DUE, null, DUE, null, null, "Spring", DUE),
+                                BAROLO,
+                                CHABLIS),
+                        Language.ENGLISH);
 
         assertThat(reminder.subject()).endsWith(": Spring");
         assertThat(List.of(reminder.text(), announced.text()))
-                .allSatisfy(it -> assertThat(it).contains("Barolo", "Chablis", "enter until Thursday").doesNotContain("first come"));
+                .allSatisfy(it ->
+                        assertThat(it)
+                                .contains("Barolo", "Chablis", "enter until Thursday")
+                                .doesNotContain("first come"));
     }
 
     @Test
     void a_wine_that_is_called_off_alone_does_not_end_the_order() {
-        var email = write(new OfferMail.SaleCalledOff("Spring", "Corked.", BAROLO.title(), true), Language.ENGLISH);
+        var email =
+                write(
+                        new OfferMail.SaleCalledOff("Spring", "Corked.", BAROLO.title(), true),
+                        Language.ENGLISH);
 
         assertThat(email.text()).contains("Barolo", "The other wines").doesNotContain("in full");
     }

@@ -99,8 +99,17 @@ class MustacheEmailWriterTest {
         var price = new Amount(600_000);
         for (var offer :
                 List.of(
-                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 2, price, 6)), null, Instant.EPOCH, null),
-                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(WINE, null, 2, price, 6)), null, Instant.EPOCH))) {
+                        new OfferMail.AllocationOffered(
+                                "Spring",
+                                List.of(new OfferMail.Share(WINE, null, 2, price, 6)),
+                                null,
+                                Instant.EPOCH,
+                                null),
+                        new OfferMail.AllocationReminder(
+                                "Spring",
+                                List.of(new OfferMail.Share(WINE, null, 2, price, 6)),
+                                null,
+                                Instant.EPOCH))) {
             var english = writer.write(claimed(offer, JANE));
             assertThat(english.subject()).contains("2 cases of 6 bottles are");
             assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
@@ -110,12 +119,19 @@ class MustacheEmailWriterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"en, on request, at least 4 bottles", "ko, 신청 가능, 4병 이상", "fr, sur demande, au moins 4 bouteilles"})
-    void several_wines_are_a_table_under_the_name_of_the_offer(Language language, String onRequest, String minimum) {
+    @CsvSource({
+        "en, on request, at least 4 bottles",
+        "ko, 신청 가능, 4병 이상",
+        "fr, sur demande, au moins 4 bouteilles"
+    })
+    void several_wines_are_a_table_under_the_name_of_the_offer(
+            Language language, String onRequest, String minimum) {
         var shares =
                 List.of(
-                        new OfferMail.Share(WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6),
-                        new OfferMail.Share(WINE, LocalizedText.of("Chablis"), 0, new Amount(29_000), null));
+                        new OfferMail.Share(
+                                WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6),
+                        new OfferMail.Share(
+                                WINE, LocalizedText.of("Chablis"), 0, new Amount(29_000), null));
         for (var offer :
                 List.of(
                         new OfferMail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
@@ -123,7 +139,16 @@ class MustacheEmailWriterTest {
             var email = writer.write(claimed(offer, recipient(language)));
 
             assertThat(email.subject()).endsWith(": Spring");
-            assertThat(email.text()).containsSubsequence("Barolo", "600", "2", "Chablis", "29", onRequest, minimum, "/allocations");
+            assertThat(email.text())
+                    .containsSubsequence(
+                            "Barolo",
+                            "600",
+                            "2",
+                            "Chablis",
+                            "29",
+                            onRequest,
+                            minimum,
+                            "/allocations");
         }
     }
 
@@ -353,9 +378,23 @@ class MustacheEmailWriterTest {
         var end = Instant.parse("2099-12-04T09:00:00Z");
         var offers =
                 List.of(
-                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 3, price, null)), null, end, null),
-                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, null, 0, price, null)), null, end, null),
-                        new OfferMail.AllocationReminder("Spring", List.of(new OfferMail.Share(WINE, null, 3, price, null)), null, end));
+                        new OfferMail.AllocationOffered(
+                                "Spring",
+                                List.of(new OfferMail.Share(WINE, null, 3, price, null)),
+                                null,
+                                end,
+                                null),
+                        new OfferMail.AllocationOffered(
+                                "Spring",
+                                List.of(new OfferMail.Share(WINE, null, 0, price, null)),
+                                null,
+                                end,
+                                null),
+                        new OfferMail.AllocationReminder(
+                                "Spring",
+                                List.of(new OfferMail.Share(WINE, null, 3, price, null)),
+                                null,
+                                end));
         var refusals =
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),
@@ -953,7 +992,12 @@ class MustacheEmailWriterTest {
                         new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
                         new NoticeMail.Restock(WINE, title, 3),
                         new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
-                        new OfferMail.AllocationOffered("Spring", List.of(new OfferMail.Share(WINE, title, 3, price, null)), null, Instant.EPOCH, null),
+                        new OfferMail.AllocationOffered(
+                                "Spring",
+                                List.of(new OfferMail.Share(WINE, title, 3, price, null)),
+                                null,
+                                Instant.EPOCH,
+                                null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
                         new OfferMail.SaleCalledOff("Spring", "Corked.", title, false));
         boolean isKorean = language.equals(Language.KOREAN);
@@ -1114,7 +1158,9 @@ class MustacheEmailWriterTest {
 
         var email =
                 writer.write(
-                        claimed(new OfferMail.SaleCalledOff("Red &\nWhite", message, null, false), JANE));
+                        claimed(
+                                new OfferMail.SaleCalledOff("Red &\nWhite", message, null, false),
+                                JANE));
 
         assertThat(email.subject()).endsWith("called off: Red & White");
         assertThat(email.text()).contains(".\n\n" + message + "\n\nAny place");
@@ -1132,7 +1178,9 @@ class MustacheEmailWriterTest {
     }
 
     private static Recipient recipient(Language language) {
-        return language.equals(Language.KOREAN) ? HANEUL : new Recipient(JANE.address(), JANE.name(), language);
+        return language.equals(Language.KOREAN)
+                ? HANEUL
+                : new Recipient(JANE.address(), JANE.name(), language);
     }
 
     private static MailContent outOfStock() {

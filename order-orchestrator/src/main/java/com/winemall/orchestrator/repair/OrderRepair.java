@@ -287,7 +287,10 @@ class OrderRepair implements Repair {
                 order.lines().stream()
                         .map(it ->
                                 new OrderLine(
-                                        it.productId(), Math.max(1, it.quantity()), it.unitPrice(), it.itemId()))
+                                        it.productId(),
+                                        Math.max(1, it.quantity()),
+                                        it.unitPrice(),
+                                        it.itemId()))
                         .toList();
         return new OrderPlaced(
                 order.orderId(),

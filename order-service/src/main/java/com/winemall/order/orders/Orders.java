@@ -11,9 +11,9 @@ import com.winemall.order.orders.core.StoreId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Stored orders. Only [OrderBatches] locks and writes them.

@@ -12,11 +12,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
-import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.stereotype.Component;
 
 /// Takes the steps of ballots, and fetches the rounds that they wait for. It is a timer of its own,
@@ -35,7 +35,13 @@ class BallotTimer implements DueRows {
     private final Clock clock;
     private final AtomicLong secondsWaited = new AtomicLong();
 
-    BallotTimer(Ballots ballots, SaleChanges changes, Beacon beacon, RewindGate rewinds, Clock clock, MeterRegistry meters) {
+    BallotTimer(
+            Ballots ballots,
+            SaleChanges changes,
+            Beacon beacon,
+            RewindGate rewinds,
+            Clock clock,
+            MeterRegistry meters) {
         this.ballots = ballots;
         this.changes = changes;
         this.beacon = beacon;
@@ -61,7 +67,12 @@ class BallotTimer implements DueRows {
     @Override
     public int handleDue(int max) {
         var due = ballots.lockDue(clock.instant());
-        due.ifPresent(id -> change(id, rewinds.isSellingStopped() ? LockedBallot::postpone : LockedBallot::handleDue));
+        due.ifPresent(id ->
+                change(
+                        id,
+                        rewinds.isSellingStopped()
+                                ? LockedBallot::postpone
+                                : LockedBallot::handleDue));
         return due.isPresent() ? 1 : 0;
     }
 
@@ -70,15 +81,24 @@ class BallotTimer implements DueRows {
         var now = clock.instant();
         var waiting = ballots.awaitingBeacon(now);
         secondsWaited.set(
-                waiting.values().stream().mapToLong(it -> Duration.between(it.drawAt(), now).toSeconds()).max().orElse(0));
+                waiting.values().stream()
+                        .mapToLong(it -> Duration.between(it.drawAt(), now).toSeconds())
+                        .max()
+                        .orElse(0));
         waiting.forEach((id, terms) ->
-                beacon.find(Objects.requireNonNull(terms.beacon())).ifPresent(round -> change(id, it -> it.receive(round))));
+                beacon.find(Objects.requireNonNull(terms.beacon()))
+                        .ifPresent(round -> change(id, it -> it.receive(round))));
     }
 
     private void change(SaleId id, Function<LockedBallot, Ballot> rule) {
         var before = ballots.recordsOf(id).progress().step();
         changes.changeOffer(id, offer -> rule.apply(new LockedBallot(offer, SIZES)).step())
                 .filter(after -> after != before)
-                .ifPresent(after -> log.atInfo().addKeyValue("saleId", id).addKeyValue("from", before).addKeyValue("to", after).log("ballot step changed"));
+                .ifPresent(after ->
+                        log.atInfo()
+                                .addKeyValue("saleId", id)
+                                .addKeyValue("from", before)
+                                .addKeyValue("to", after)
+                                .log("ballot step changed"));
     }
 }

@@ -1,9 +1,12 @@
 package com.winemall.order.sales;
 
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
@@ -11,6 +14,9 @@ import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.SaleTimes;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -19,12 +25,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.LockedOffer;
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import com.winemall.contracts.ProductId;
 import org.springframework.stereotype.Component;
 
 /// Carries out an operator's commands to a sale, and waits a few seconds for product-service where
@@ -73,7 +73,10 @@ public class RunSaleHandler {
     ///   changes
     /// @param leftover of an item that gets a new wine
     public Optional<Outcome> replan(
-            SaleId id, Function<Offer, List<SalePlan>> change, Function<SalePlan, Leftover> leftover, String staff) {
+            SaleId id,
+            Function<Offer, List<SalePlan>> change,
+            Function<SalePlan, Leftover> leftover,
+            String staff) {
         Map<SaleId, Integer> wanted = new HashMap<>();
         Function<LockedOffer, Optional<Refusal>> rule =
                 locked -> {
@@ -84,7 +87,9 @@ public class RunSaleHandler {
                     var refusal = locked.rules().replan(plans, leftover, staff);
                     locked.current().items().stream()
                             .filter(it -> refusal.isEmpty() && it.growsTo() != null)
-                            .forEach(it -> wanted.put(it.id(), plans.get(it.item().position()).quantity()));
+                            .forEach(it ->
+                                    wanted.put(
+                                            it.id(), plans.get(it.item().position()).quantity()));
                     return refusal;
                 };
         return offerCommand(id, "sale changed", rule)
@@ -92,7 +97,8 @@ public class RunSaleHandler {
     }
 
     /// @param wanted the quantities of the items that have asked for more units
-    private Outcome onceAnswered(SaleId id, Map<SaleId, Integer> wanted, Function<LockedOffer, Optional<Refusal>> rule) {
+    private Outcome onceAnswered(
+            SaleId id, Map<SaleId, Integer> wanted, Function<LockedOffer, Optional<Refusal>> rule) {
         if (wanted.isEmpty()) {
             return new Outcome.Done(awaitUnits(id).leading());
         }
@@ -134,10 +140,7 @@ public class RunSaleHandler {
     }
 
     public Optional<Outcome> close(SaleId id) {
-        return offerCommand(
-                id,
-                "sale closed by an operator",
-                locked -> locked.rules().close());
+        return offerCommand(id, "sale closed by an operator", locked -> locked.rules().close());
     }
 
     /// Cancels a sale, and returns as soon as the sale is closed. The timer cancels its orders
@@ -162,7 +165,10 @@ public class RunSaleHandler {
                 locked -> {
                     var item = locked.current().item(wine);
                     item.ifPresent(it -> locked.rules().cancel(it.id(), message));
-                    return item.isPresent() ? Optional.empty() : Optional.of(new Refusal.WrongStatus("The wine has just left the sale"));
+                    return item.isPresent()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    new Refusal.WrongStatus("The wine has just left the sale"));
                 });
     }
 
@@ -228,7 +234,8 @@ public class RunSaleHandler {
     }
 
     /// Changes all items or none.
-    private Optional<Outcome> offerCommand(SaleId id, String fact, Function<LockedOffer, Optional<Refusal>> rule) {
+    private Optional<Outcome> offerCommand(
+            SaleId id, String fact, Function<LockedOffer, Optional<Refusal>> rule) {
         try {
             Optional<Outcome> outcome =
                     changes.changeOffer(
@@ -237,7 +244,8 @@ public class RunSaleHandler {
                                 var before = locked.current().leading();
                                 var refusal = rule.apply(locked);
                                 if (refusal.isPresent()) {
-                                    throw new RefusedException(new Outcome.Refused(before, refusal.get()));
+                                    throw new RefusedException(
+                                            new Outcome.Refused(before, refusal.get()));
                                 }
                                 return new Outcome.Done(locked.current().leading());
                             });

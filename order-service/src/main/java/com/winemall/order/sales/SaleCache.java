@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.SaleWays;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.settings.OfferedWay;
 import com.winemall.starter.commit.AfterCommit;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import com.winemall.order.sales.core.Offer;
 import org.springframework.stereotype.Component;
 
 /// The sales that this instance has cached. All instances are notified of a change; if a

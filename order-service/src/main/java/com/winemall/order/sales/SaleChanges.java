@@ -1,6 +1,5 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topic;
@@ -12,7 +11,6 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.orders.PlaceOrderHandler;
 import com.winemall.order.orders.ShopCalendar;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
@@ -32,6 +30,7 @@ import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
 import com.winemall.starter.timer.DueRows;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +41,6 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import java.util.ArrayList;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The one way to change sales: locks a sale or some of its shares, lets a rule of the core decide,
@@ -97,7 +95,8 @@ public class SaleChanges implements DueRows {
     ///
     /// @param plans one for each item
     @Transactional
-    public Offer schedule(SaleKind kind, List<SalePlan> plans, Function<SalePlan, Leftover> leftover) {
+    public Offer schedule(
+            SaleKind kind, List<SalePlan> plans, Function<SalePlan, Leftover> leftover) {
         var offerId = new SaleId(ids.next());
         List<Sale> items = new ArrayList<>();
         for (var plan : plans) {
@@ -130,7 +129,9 @@ public class SaleChanges implements DueRows {
     }
 
     private Optional<Offer> lockUnlessDeleted(SaleId item) {
-        return sales.lock(Set.of(item)).stream().filter(it -> it.first().deletedAt() == null).findAny();
+        return sales.lock(Set.of(item)).stream()
+                .filter(it -> it.first().deletedAt() == null)
+                .findAny();
     }
 
     /// @return empty if there is no such sale, or it was deleted
@@ -147,7 +148,9 @@ public class SaleChanges implements DueRows {
         return sales.lockShares(id, customers)
                 .filter(it -> it.first().deletedAt() == null)
                 .map(offer -> {
-                    var shares = new LockedShares(offer, item -> sales.holdingsOf(item, customers), context());
+                    var shares =
+                            new LockedShares(
+                                    offer, item -> sales.holdingsOf(item, customers), context());
                     var result = rules.apply(shares);
                     place(offer.items().stream().map(shares::effectsOf).toList());
                     offer.items().forEach(item -> store(item, shares.effectsOf(item)));
@@ -191,7 +194,12 @@ public class SaleChanges implements DueRows {
         var release = offer.item(item);
         int units = granted - release.shrinkage().units();
         if (release.plan().quantity() < units
-                && decide(offer, it -> it.item(item).planning().replan(release.plan().withQuantity(units)))
+                && decide(
+                                offer,
+                                it ->
+                                        it.item(item)
+                                                .planning()
+                                                .replan(release.plan().withQuantity(units)))
                         .isPresent()) {
             log.atWarn()
                     .addKeyValue("saleId", release.id())

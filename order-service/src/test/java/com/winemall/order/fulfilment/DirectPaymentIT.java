@@ -207,10 +207,14 @@ class DirectPaymentIT {
         try {
             assertThat(orderLimits.refuseDirectPayment(orders.find(second).orElseThrow()))
                     .containsInstanceOf(Outcome.TooManyUnpaid.class);
-            jdbc.sql("update customer_order set origin = 'BALLOT' where id = ?").param(second.value()).update();
-            assertThat(orderLimits.refuseDirectPayment(orders.find(second).orElseThrow())).isEmpty();
+            jdbc.sql("update customer_order set origin = 'BALLOT' where id = ?")
+                    .param(second.value())
+                    .update();
+            assertThat(orderLimits.refuseDirectPayment(orders.find(second).orElseThrow()))
+                    .isEmpty();
         } finally {
-            jdbc.sql("update customer_order set sale_id = null, origin = 'CHECKOUT' where sale_id = ?")
+            jdbc.sql(
+                            "update customer_order set sale_id = null, origin = 'CHECKOUT' where sale_id = ?")
                     .param(sale)
                     .update();
         }

@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
@@ -39,6 +42,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,15 +56,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
-import com.winemall.audit.AuditFacts;
-import com.winemall.audit.CopyRepair;
-import org.springframework.beans.factory.annotation.Qualifier;
-import java.util.Map;
-import java.util.Set;
-import com.winemall.contracts.ProductId;
 import tools.jackson.databind.JsonNode;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
@@ -133,7 +133,10 @@ class AllocationIT {
                 .isInstanceOfSatisfying(
                         AllocationOffered.class,
                         it ->
-                                assertThat(tuple(it.shares().getFirst().quantity(), it.shares().getFirst().price()))
+                                assertThat(
+                                                tuple(
+                                                        it.shares().getFirst().quantity(),
+                                                        it.shares().getFirst().price()))
                                         .isEqualTo(tuple(3, PRICE)));
         first.expect(201);
         assertThat(repeated.expect(201).body()).isEqualTo(first.body());
@@ -164,7 +167,8 @@ class AllocationIT {
         csv("PUT", "", kim.email() + "\t2\t3\n" + lee.email() + "\t\t1").expect(200);
         var offer = (AllocationOffered) notices.await(it -> it.customerId().equals(kim.id()));
 
-        var entry = "{\"items\":[{\"productId\":\"%s\",\"quantity\":%d},{\"productId\":\"%s\",\"quantity\":%d}]}";
+        var entry =
+                "{\"items\":[{\"productId\":\"%s\",\"quantity\":%d},{\"productId\":\"%s\",\"quantity\":%d}]}";
         var tooFew = as(kim).post(event("/entries"), entry.formatted(merchant.wine, 0, white, 2));
         for (var invalid :
                 List.of(
@@ -182,14 +186,20 @@ class AllocationIT {
 
         assertThat(tooMany.expect(409).text("productId")).isEqualTo(white.toString());
         assertThat(offer.shares()).map(it -> it.quantity()).containsExactly(2, 3);
-        assertThat(tuple(tooFew.code(), tooFew.text("minimumBottles"))).isEqualTo(tuple("BELOW_MINIMUM", "3"));
+        assertThat(tuple(tooFew.code(), tooFew.text("minimumBottles")))
+                .isEqualTo(tuple("BELOW_MINIMUM", "3"));
         assertThat(taken.expect(201).body()).isEqualTo(as(kim).get(event("/entries/me")).body());
-        assertThat(placed(kim).lines()).map(it -> it.productId()).containsExactly(merchant.wine, white);
+        assertThat(placed(kim).lines())
+                .map(it -> it.productId())
+                .containsExactly(merchant.wine, white);
         assertThat(as(kim).get("/api/allocations/me").body()).hasSize(1);
         assertThat(own(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
         assertThat(own(kim).path("items").findValuesAsString("wished")).containsExactly("0", "2");
-        assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed")).containsExactly("2", "4");
-        assertThat(notices.messages()).filteredOn(it -> it.customerId().equals(kim.id())).hasSize(1);
+        assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed"))
+                .containsExactly("2", "4");
+        assertThat(notices.messages())
+                .filteredOn(it -> it.customerId().equals(kim.id()))
+                .hasSize(1);
     }
 
     @Test
@@ -202,7 +212,16 @@ class AllocationIT {
 
         var expected =
                 jdbc.sql("select unnest(items) from (" + due.query() + ") as due")
-                        .params(Map.of("after", new UUID(0, 0), "all", false, "ids", new String[] {id.toString()}, "limit", 9))
+                        .params(
+                                Map.of(
+                                        "after",
+                                        new UUID(0, 0),
+                                        "all",
+                                        false,
+                                        "ids",
+                                        new String[] {id.toString()},
+                                        "limit",
+                                        9))
                         .query(String.class)
                         .list();
         repair.action().accept(new CopyRepair.Gap(id.value(), Set.of(mail), 0, 0));
@@ -221,7 +240,11 @@ class AllocationIT {
                 {"kind":"ALLOCATION","name":"Spring","minimumBottles":3,"startsAt":"%s","endsAt":"%s",
                  "items":[{"productId":"%s","quantity":5},{"productId":"%s","quantity":4}]}
                 """
-                        .formatted(Instant.now(), Instant.now().plus(Duration.ofDays(7)), merchant.wine, white);
+                        .formatted(
+                                Instant.now(),
+                                Instant.now().plus(Duration.ofDays(7)),
+                                merchant.wine,
+                                white);
         id = new SaleId(UUID.fromString(admin.post("/api/events", body).expect(201).text("id")));
         awaitStatus("OPEN");
         return white;

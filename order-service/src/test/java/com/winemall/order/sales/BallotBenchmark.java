@@ -1,20 +1,20 @@
 package com.winemall.order.sales;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Timeout;
-import java.lang.management.ManagementFactory;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -65,7 +65,12 @@ class BallotBenchmark {
         List<Long> orders = new ArrayList<>();
         long listing = whileSelling(ballot, "listClosesAt", "LISTED", orders);
         long drawing = whileSelling(ballot, "drawAt", "DRAWN", orders);
-        assertThat(jdbc.sql("select count(*) from sale_order where offer_id = ?").param(ballot.value()).query(Integer.class).single()).isEqualTo(BOTTLES);
+        assertThat(
+                        jdbc.sql("select count(*) from sale_order where offer_id = ?")
+                                .param(ballot.value())
+                                .query(Integer.class)
+                                .single())
+                .isEqualTo(BOTTLES);
         // No saga answers here, so the ballot would go on waiting during the next measurement.
         jdbc.sql("update sale set deleted_at = now() where id = ?").param(ballot.value()).update();
 
@@ -74,21 +79,28 @@ class BallotBenchmark {
         Collections.sort(orders);
         System.out.printf(
                 "%d entries: listed in %d ms, drawn in %d ms; %d orders meanwhile, median %d ms, slowest %d ms; heap afterwards %d of %d MB%n",
-                entries, listing, drawing, orders.size(), orders.get(orders.size() / 2), orders.getLast(),
-                memory.getHeapMemoryUsage().getUsed() >> 20, memory.getHeapMemoryUsage().getMax() >> 20);
+                entries,
+                listing,
+                drawing,
+                orders.size(),
+                orders.get(orders.size() / 2),
+                orders.getLast(),
+                memory.getHeapMemoryUsage().getUsed() >> 20,
+                memory.getHeapMemoryUsage().getMax() >> 20);
         return drawing;
     }
 
     private long whileSelling(SaleId ballot, String term, String stage, List<Long> orders) {
         long start = System.nanoTime();
         merchant.reach(ballot, term);
-        await().atMost(Duration.ofMinutes(5)).until(() -> {
-            var customer = shop.newCustomer();
-            long sent = System.nanoTime();
-            customer.order(Shop.ALMAVIVA, 1).expect(202);
-            orders.add(millisSince(sent));
-            return merchant.stageOf(ballot).equals(stage);
-        });
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> {
+                    var customer = shop.newCustomer();
+                    long sent = System.nanoTime();
+                    customer.order(Shop.ALMAVIVA, 1).expect(202);
+                    orders.add(millisSince(sent));
+                    return merchant.stageOf(ballot).equals(stage);
+                });
         return millisSince(start);
     }
 

@@ -1,10 +1,9 @@
 package com.winemall.order.sales;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Tag;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
@@ -12,6 +11,8 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.order.Concurrently;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.test.TestTopic;
@@ -20,11 +21,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import com.winemall.order.Concurrently;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import com.winemall.firstcome.pool.Lottery;
 
 /// A ballot from its first entry to the next lot, in the real tables.
 @OrderServiceTest
@@ -48,7 +48,9 @@ class BallotIT {
     void the_list_closes_before_the_beacon_and_unpaid_bottles_go_to_the_next_lot() {
         var second = new ProductId(UUID.randomUUID());
         merchant.warehouse.has(second, 1);
-        var both = "{\"items\":[{\"productId\":\"%s\",\"quantity\":1},{\"productId\":\"%s\",\"quantity\":1}]}".formatted(merchant.wine, second);
+        var both =
+                "{\"items\":[{\"productId\":\"%s\",\"quantity\":1},{\"productId\":\"%s\",\"quantity\":1}]}"
+                        .formatted(merchant.wine, second);
         var ballot = merchant.created(plan().ballot(true));
         var path = "/api/events/" + ballot;
         merchant.change(ballot, both).expect(200);
@@ -73,7 +75,9 @@ class BallotIT {
         await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
 
         var list = shop.visitor.get(path + "/lots").expect(200);
-        assertThat(list.content()).hasLineCount(5).containsOnlyOnce("[1,0],\"acceptsFewer\":false,\"state\":\"EXCLUDED\"");
+        assertThat(list.content())
+                .hasLineCount(5)
+                .containsOnlyOnce("[1,0],\"acceptsFewer\":false,\"state\":\"EXCLUDED\"");
         assertThat(list.header("Cache-Control")).contains("public");
         shop.visitor.with("If-None-Match", list.header("ETag")).get(path + "/lots").expect(304);
         excluded.delete(path + "/entries/me").assertProblem(409, "EVENT_CLOSED");
@@ -86,20 +90,34 @@ class BallotIT {
         beacon.publish();
         await().until(() -> merchant.stageOf(ballot), "DRAWN"::equals);
 
-        var byOutcome = entrants.stream().collect(Collectors.groupingBy(it -> it.get(path + "/entries/me").text("outcome")));
+        var byOutcome =
+                entrants.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> it.get(path + "/entries/me").text("outcome")));
         assertThat(byOutcome.get("ADMITTED")).hasSize(2);
         var loser = byOutcome.get("WAITING").getFirst();
         var result = shop.visitor.get(path + "/admissions").expect(200).content();
-        assertThat(result).hasLineCount(3).contains(Lottery.hash(list.content().lines().toList().getLast()));
-        assertThat(loser.get(path + "/entries/me").at("items")).hasSize(2).allMatch(it -> it.path("place").asInt() > 1);
+        assertThat(result)
+                .hasLineCount(3)
+                .contains(Lottery.hash(list.content().lines().toList().getLast()));
+        assertThat(loser.get(path + "/entries/me").at("items"))
+                .hasSize(2)
+                .allMatch(it -> it.path("place").asInt() > 1);
         loser.get(path + "/lots/me").expect(200);
 
-        var orders = shop.saga.await(2, OrderEvent.OrderPlaced.class, it -> ballot.equals(it.saleId()));
+        var orders =
+                shop.saga.await(2, OrderEvent.OrderPlaced.class, it -> ballot.equals(it.saleId()));
         for (var order : orders) {
             var wine = order.lines().getFirst().productId();
-            shop.saga.accept(order.orderId(), new PricedLine(wine, LocalizedText.of("Rare"), 9_000, 1), Shop.WINDOW);
+            shop.saga.accept(
+                    order.orderId(),
+                    new PricedLine(wine, LocalizedText.of("Rare"), 9_000, 1),
+                    Shop.WINDOW);
         }
-        assertThat(notices.await(2, it -> it.saleId().equals(ballot))).extracting(QueueEvent::customerId).containsExactlyInAnyOrder(loser.id(), excluded.id());
+        assertThat(notices.await(2, it -> it.saleId().equals(ballot)))
+                .extracting(QueueEvent::customerId)
+                .containsExactlyInAnyOrder(loser.id(), excluded.id());
         merchant.command(ballot, "pause").expect(404);
 
         var given = orders.getFirst();
@@ -126,10 +144,14 @@ class BallotIT {
         var accepted =
                 Concurrently.atOnce(
                         4,
-                        _ -> Stream.generate(() -> shop.newCustomer().post(path + "/entries")).takeWhile(it -> it.status() == 202).count());
+                        _ ->
+                                Stream.generate(() -> shop.newCustomer().post(path + "/entries"))
+                                        .takeWhile(it -> it.status() == 202)
+                                        .count());
 
         await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
-        assertThat(merchant.view(ballot).body().at("/ballot/entries").asLong()).isEqualTo(accepted.stream().reduce(1L, Long::sum));
+        assertThat(merchant.view(ballot).body().at("/ballot/entries").asLong())
+                .isEqualTo(accepted.stream().reduce(1L, Long::sum));
         callOff(path);
     }
 
@@ -143,16 +165,32 @@ class BallotIT {
         merchant.delete(ballot).assertProblem(409, "EVENT_HAS_CUSTOMERS");
         callOff(path);
 
-        assertThat(notices.await(1, it -> it.customerId().equals(shop.customer.id()))).hasOnlyElementsOfType(QueueEvent.SaleCalledOff.class);
+        assertThat(notices.await(1, it -> it.customerId().equals(shop.customer.id())))
+                .hasOnlyElementsOfType(QueueEvent.SaleCalledOff.class);
     }
 
     @Test
     void plans_and_entries_are_checked() {
-        assertThat(shop.admin.post("/api/events", plan().ballot(false).waitingLine().json()).invalidField()).isEqualTo("kind");
-        assertThat(shop.admin.post("/api/events", plan().ballot(false).endsAt(Instant.now().plusSeconds(800)).json()).invalidField()).isEqualTo("ballot.drawAt");
-        var path = "/api/events/" + merchant.opened(plan().ballot(false).safeguard("boughtBefore", true));
+        assertThat(
+                        shop.admin
+                                .post("/api/events", plan().ballot(false).waitingLine().json())
+                                .invalidField())
+                .isEqualTo("kind");
+        assertThat(
+                        shop.admin
+                                .post(
+                                        "/api/events",
+                                        plan().ballot(false)
+                                                .endsAt(Instant.now().plusSeconds(800))
+                                                .json())
+                                .invalidField())
+                .isEqualTo("ballot.drawAt");
+        var path =
+                "/api/events/"
+                        + merchant.opened(plan().ballot(false).safeguard("boughtBefore", true));
 
-        assertThat(shop.customer.post(path + "/entries", "{\"quantity\":2}").invalidField()).isEqualTo("quantity");
+        assertThat(shop.customer.post(path + "/entries", "{\"quantity\":2}").invalidField())
+                .isEqualTo("quantity");
         assertThat(shop.customer.post(path + "/entries").code()).isEqualTo("INELIGIBLE");
     }
 

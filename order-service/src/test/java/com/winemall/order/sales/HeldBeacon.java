@@ -5,8 +5,8 @@ import com.winemall.order.sales.core.Beacon;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// A beacon that has a round only when a test has published it.
 public final class HeldBeacon implements Beacon {
@@ -22,12 +22,20 @@ public final class HeldBeacon implements Beacon {
 
     @Override
     public Optional<Round> roundAt(Instant time) {
-        return Optional.of(new Round("c4".repeat(32), "ab", "test", time.getEpochSecond(), 3, rounds.incrementAndGet()));
+        return Optional.of(
+                new Round(
+                        "c4".repeat(32),
+                        "ab",
+                        "test",
+                        time.getEpochSecond(),
+                        3,
+                        rounds.incrementAndGet()));
     }
 
     @Override
     public Optional<Value> find(Round round) {
         var signature = HexFormat.of().formatHex(SIGNATURE.getBytes(StandardCharsets.UTF_8));
-        return Optional.of(new Value(round.round(), Lottery.hash(SIGNATURE), signature)).filter(it -> it.round() <= published);
+        return Optional.of(new Value(round.round(), Lottery.hash(SIGNATURE), signature))
+                .filter(it -> it.round() <= published);
     }
 }

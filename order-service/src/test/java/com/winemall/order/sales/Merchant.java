@@ -60,10 +60,14 @@ final class Merchant implements AutoCloseable {
     ///
     /// @param term such as `drawAt`
     void reach(SaleId ballot, String term) {
-        jdbc.sql("update sale set ballot_terms = ballot_terms || jsonb_build_object(?::text, ?::text) where offer_id = ?")
+        jdbc.sql(
+                        "update sale set ballot_terms = ballot_terms || jsonb_build_object(?::text, ?::text) where offer_id = ?")
                 .params(term, Instant.now().toString(), ballot.value())
                 .update();
-        jdbc.sql("update ballot set due_at = null, progress = progress - 'dueAt' where offer_id = ?").param(ballot.value()).update();
+        jdbc.sql(
+                        "update ballot set due_at = null, progress = progress - 'dueAt' where offer_id = ?")
+                .param(ballot.value())
+                .update();
     }
 
     String stageOf(SaleId ballot) {

@@ -4,6 +4,9 @@ import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
@@ -21,23 +24,20 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.test.TestTopic;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import com.winemall.audit.Invariant;
-import com.winemall.audit.AuditRule;
-import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
-import com.winemall.contracts.CancelReason;
-import java.util.Set;
+import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Sale events with several wines.
@@ -72,7 +72,8 @@ class OfferIT {
             var ofRed = ordered(event, shop.newCustomer(), red);
             var wish = "/api/events/" + event + "/wishes/me";
             shop.customer.put(wish + "?productId=" + white, "{\"quantity\":3}").expect(200);
-            assertThat(shop.customer.get(wish + "?productId=" + white).number("quantity")).isEqualTo(3);
+            assertThat(shop.customer.get(wish + "?productId=" + white).number("quantity"))
+                    .isEqualTo(3);
             assertThat(shop.customer.get(wish).number("quantity")).isZero();
             assertThat(each(merchant.view(event), "remaining")).containsExactly("6", "8", "8");
 
@@ -96,18 +97,23 @@ class OfferIT {
             assertThat(all.number("cancelled")).isEqualTo(3);
             assertThat(all.number("told")).isEqualTo(2);
             assertThat(merchant.view(event).text("calledOff")).isEqualTo("Corked.");
-            assertThat(notices.await(4, it -> it instanceof SaleCalledOff && it.saleId().equals(event)))
+            assertThat(
+                            notices.await(
+                                    4,
+                                    it -> it instanceof SaleCalledOff && it.saleId().equals(event)))
                     .extracting(QueueEvent::ticket)
                     .containsExactlyInAnyOrder(1L, 1L, 0L, 0L);
         }
     }
 
     @Test
-    void a_click_takes_what_is_left_and_waits_for_the_rest_and_the_log_proves_it(@TempDir Path directory, @Autowired List<Invariant> invariants) throws Exception {
+    void a_click_takes_what_is_left_and_waits_for_the_rest_and_the_log_proves_it(
+            @TempDir Path directory, @Autowired List<Invariant> invariants) throws Exception {
         var event = merchant.created(offerOf(red, white, sweet).perCustomer(10).waitingLine());
         merchant.change(event, "{\"minimumBottles\":3}").expect(200);
         merchant.command(event, "open").expect(200);
-        await().until(() -> each(merchant.view(event), "status").equals(List.of("OPEN", "OPEN", "OPEN")));
+        await().until(() ->
+                each(merchant.view(event), "status").equals(List.of("OPEN", "OPEN", "OPEN")));
         var path = "/api/events/" + event;
         var entries = path + "/entries";
         var customer = shop.customer;
@@ -115,27 +121,61 @@ class OfferIT {
         var first = shop.newCustomer().post(entries, items(10, white, sweet)).expect(201);
         customer.post(entries, items(3, red, white)).assertProblem(409, "SOLD_OUT");
 
-        var click = customer.post(entries, items(3, red, white, sweet).replace("]}", "],\"acceptsFewer\":true}")).expect(201);
+        var click =
+                customer.post(
+                                entries,
+                                items(3, red, white, sweet)
+                                        .replace("]}", "],\"acceptsFewer\":true}"))
+                        .expect(201);
 
         assertThat(each(customer.get(entries + "/me"), "quantity")).containsExactly("3", "0", "0");
         assertThat(click.number("/items/2/position")).isOne();
-        assertThat(shop.admin.get(path + "/holders?productId=" + white).expect(200).content()).contains(first.orderId().toString()).doesNotContain(click.orderId().toString());
+        assertThat(shop.admin.get(path + "/holders?productId=" + white).expect(200).content())
+                .contains(first.orderId().toString())
+                .doesNotContain(click.orderId().toString());
         shop.newCustomer().post(entries, items(3, red)).expect(201);
         customer.delete(entries + "/me?productId=" + sweet).expect(204);
         shop.saga.cancel(first.orderId(), CancelReason.STOCK_LOST);
-        var served = shop.saga.await(OrderPlaced.class, it -> it.customerId().equals(customer.id()) && !it.orderId().equals(click.orderId()));
+        var served =
+                shop.saga.await(
+                        OrderPlaced.class,
+                        it ->
+                                it.customerId().equals(customer.id())
+                                        && !it.orderId().equals(click.orderId()));
         assertThat(served.lines()).extracting("productId").containsExactly(white);
         assertThat(shop.admin.get(path + "/audit?productId=" + white).number("held")).isEqualTo(3);
-        var rules = Set.of(AuditRule.ADMISSIONS_ARE_COUNTED, AuditRule.ENTRIES_WITHIN_LIMIT, AuditRule.ADMISSION_MATCHES_ORDER, AuditRule.RELEASE_MATCHES_POOL);
-        assertThat(invariants).filteredOn(it -> rules.contains(it.rule())).hasSameSizeAs(rules).allSatisfy(it ->
-                assertThat(jdbc.sql(it.violations()).param("all", false).param("ids", new String[] {event.toString()}).query().listOfRows()).isEmpty());
+        var rules =
+                Set.of(
+                        AuditRule.ADMISSIONS_ARE_COUNTED,
+                        AuditRule.ENTRIES_WITHIN_LIMIT,
+                        AuditRule.ADMISSION_MATCHES_ORDER,
+                        AuditRule.RELEASE_MATCHES_POOL);
+        assertThat(invariants)
+                .filteredOn(it -> rules.contains(it.rule()))
+                .hasSameSizeAs(rules)
+                .allSatisfy(it ->
+                        assertThat(
+                                        jdbc.sql(it.violations())
+                                                .param("all", false)
+                                                .param("ids", new String[] {event.toString()})
+                                                .query()
+                                                .listOfRows())
+                                .isEmpty());
 
         merchant.command(event, "close").expect(200);
-        var log = await().until(() -> shop.visitor.get(path + "/admissions"), it -> it.status() == 200).content();
-        var verifier = new LogVerifier(directory, event, shop.visitor.get("/api/events/receipt-keys").content());
-        assertThat(verifier.verify(log, first.text("receipt"))).isEqualTo("4 admitted; the receipt is number 1\n");
+        var log =
+                await().until(
+                                () -> shop.visitor.get(path + "/admissions"),
+                                it -> it.status() == 200)
+                        .content();
+        var verifier =
+                new LogVerifier(
+                        directory, event, shop.visitor.get("/api/events/receipt-keys").content());
+        assertThat(verifier.verify(log, first.text("receipt")))
+                .isEqualTo("4 admitted; the receipt is number 1\n");
         var otherWines = verifier.linked(log.replace("[0,10,10]", "[10,10]").lines().toList());
-        assertThat(verifier.verify(otherWines, first.text("receipt"))).contains("the receipt has other units");
+        assertThat(verifier.verify(otherWines, first.text("receipt")))
+                .contains("the receipt has other units");
     }
 
     @Test
@@ -147,8 +187,12 @@ class OfferIT {
         merchant.change(event, items(10, red)).assertProblem(409, "WRONG_STATUS");
 
         assertThat(each(merchant.view(event), "remaining")).containsExactly("10", "8");
-        assertThat(each(merchant.change(event, items(12, red, white)), "quantity")).containsExactly("12", "12");
-        var broken = shop.admin.post("/api/events/" + event + "/write-offs?productId=" + white, "{\"quantity\":3,\"reason\":\"Dropped\"}");
+        assertThat(each(merchant.change(event, items(12, red, white)), "quantity"))
+                .containsExactly("12", "12");
+        var broken =
+                shop.admin.post(
+                        "/api/events/" + event + "/write-offs?productId=" + white,
+                        "{\"quantity\":3,\"reason\":\"Dropped\"}");
         assertThat(each(broken, "remaining")).containsExactly("12", "7");
     }
 
@@ -171,7 +215,9 @@ class OfferIT {
         var removed = itemOf(event, white);
         merchant.view(removed).expect(404);
         merchant.command(removed, "close").expect(404);
-        assertThat(shop.visitor.get("/api/events").content()).contains(event.toString()).doesNotContain(removed.toString());
+        assertThat(shop.visitor.get("/api/events").content())
+                .contains(event.toString())
+                .doesNotContain(removed.toString());
         assertThat(merchant.change(event, items(5, red, red)).invalidField()).isEqualTo("items");
 
         merchant.change(event, items(5, red, sweet)).expect(200);
@@ -191,14 +237,18 @@ class OfferIT {
     void the_rest_of_an_allocation_goes_to_the_item_of_its_wine() {
         var release = merchant.created(offerOf(red, white));
         var allocation = merchant.created(plan().product(white).allocation());
-        var chosen = shop.admin.put("/api/allocations/" + allocation + "/leftover", "{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
+        var chosen =
+                shop.admin.put(
+                        "/api/allocations/" + allocation + "/leftover",
+                        "{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
         assertThat(chosen.expect(200).text("/leftover/releaseId")).isEqualTo(release.toString());
         merchant.change(release, items(10, red)).assertProblem(409, "EVENT_IS_HEIR");
         merchant.warehouse.passesOn(10, 20);
 
         merchant.command(allocation, "close").expect(200);
 
-        await().untilAsserted(() -> assertThat(each(merchant.view(release), "quantity")).containsExactly("10", "20"));
+        await().untilAsserted(() ->
+                assertThat(each(merchant.view(release), "quantity")).containsExactly("10", "20"));
         assertThat(merchant.warehouse.transferOf(allocation)).isEqualTo(itemOf(release, white));
     }
 
@@ -210,9 +260,17 @@ class OfferIT {
 
     /// Orders two bottles of each wine with one click, and lets the saga accept the order.
     private OrderId ordered(SaleId event, Client customer, ProductId... wines) {
-        var order = customer.post("/api/events/" + event + "/entries", items(2, wines)).expect(201).orderId();
-        assertThat(shop.saga.await(order, OrderPlaced.class).lines()).extracting("productId").containsExactly((Object[]) wines);
-        var lines = Stream.of(wines).map(it -> new PricedLine(it, LocalizedText.of("Wine"), PRICE, 2)).toList();
+        var order =
+                customer.post("/api/events/" + event + "/entries", items(2, wines))
+                        .expect(201)
+                        .orderId();
+        assertThat(shop.saga.await(order, OrderPlaced.class).lines())
+                .extracting("productId")
+                .containsExactly((Object[]) wines);
+        var lines =
+                Stream.of(wines)
+                        .map(it -> new PricedLine(it, LocalizedText.of("Wine"), PRICE, 2))
+                        .toList();
         shop.saga.send(Saga.completed(order, lines, 0, 0, Shop.WINDOW));
         customer.awaitStatus(order, "NOTPAYED");
         return order;
@@ -231,10 +289,18 @@ class OfferIT {
     }
 
     private static List<String> each(Answer event, String field) {
-        return event.expect(200).at("items").valueStream().map(it -> it.path(field).asString()).toList();
+        return event.expect(200)
+                .at("items")
+                .valueStream()
+                .map(it -> it.path(field).asString())
+                .toList();
     }
 
     private SaleId itemOf(SaleId event, ProductId wine) {
-        return new SaleId(jdbc.sql("select id from sale where offer_id = ? and product_id = ?").params(event.value(), wine.value()).query(UUID.class).single());
+        return new SaleId(
+                jdbc.sql("select id from sale where offer_id = ? and product_id = ?")
+                        .params(event.value(), wine.value())
+                        .query(UUID.class)
+                        .single());
     }
 }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import tools.jackson.databind.JsonNode;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
 
 /// What protects a release against scripts, and against people with many accounts.
 @OrderServiceTest
@@ -225,7 +225,9 @@ class SafeguardsIT {
         people.forEach(it -> enter(ballot, it).expect(202));
         var path = "/api/events/" + ballot;
 
-        await().untilAsserted(() -> assertThat(related(ballot, "").findValuesAsString("groupSize")).containsExactly("4", "4", "4", "4"));
+        await().untilAsserted(() ->
+                assertThat(related(ballot, "").findValuesAsString("groupSize"))
+                        .containsExactly("4", "4", "4", "4"));
         assertThat(related(ballot, "").at("/content/0/shared").toString())
                 .isEqualTo("[\"MAILBOX\",\"PHONE\",\"ADDRESS\",\"CARD\"]");
 
@@ -263,7 +265,10 @@ class SafeguardsIT {
     }
 
     private JsonNode related(SaleId ballot, String query) {
-        return shop.admin.get("/api/events/" + ballot + "/related-entries" + query).expect(200).body();
+        return shop.admin
+                .get("/api/events/" + ballot + "/related-entries" + query)
+                .expect(200)
+                .body();
     }
 
     private SaleId openBallot() {
@@ -273,8 +278,16 @@ class SafeguardsIT {
                 {"kind":"BALLOT","name":"Winter","productId":"%s","quantity":6,"startsAt":"%s","endsAt":"%s",
                  "ballot":{"entriesUntil":"%s","drawAt":"%s","usesBeacon":false}}
                 """
-                        .formatted(merchant.wine, now, now.plusSeconds(30_000), now.plusSeconds(10_000), now.plusSeconds(20_000));
-        var ballot = new SaleId(UUID.fromString(shop.admin.post("/api/events", body).expect(201).text("id")));
+                        .formatted(
+                                merchant.wine,
+                                now,
+                                now.plusSeconds(30_000),
+                                now.plusSeconds(10_000),
+                                now.plusSeconds(20_000));
+        var ballot =
+                new SaleId(
+                        UUID.fromString(
+                                shop.admin.post("/api/events", body).expect(201).text("id")));
         merchant.awaitStatus(ballot, "OPEN");
         return ballot;
     }

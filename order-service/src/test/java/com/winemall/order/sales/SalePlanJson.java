@@ -42,7 +42,11 @@ final class SalePlanJson {
     SalePlanJson item(ProductId product, long price) {
         body.remove("quantity");
         body.remove("price");
-        body.withArrayProperty("items").addObject().put("productId", product.toString()).put("quantity", 10).put("price", price);
+        body.withArrayProperty("items")
+                .addObject()
+                .put("productId", product.toString())
+                .put("quantity", 10)
+                .put("price", price);
         return this;
     }
 

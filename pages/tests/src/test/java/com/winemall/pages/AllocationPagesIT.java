@@ -54,7 +54,11 @@ class AllocationPagesIT {
         button(page, "Order 2 bottles for 500,000 won").click();
 
         assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
-        assertThat(shop.allocations.received).containsExactly(Map.of("items", List.of(Map.of("productId", FakeShop.ALMAVIVA, "quantity", 2))));
+        assertThat(shop.allocations.received)
+                .containsExactly(
+                        Map.of(
+                                "items",
+                                List.of(Map.of("productId", FakeShop.ALMAVIVA, "quantity", 2))));
     }
 
     @Test

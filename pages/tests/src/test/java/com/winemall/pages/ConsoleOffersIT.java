@@ -1,24 +1,25 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.Console.openAction;
+import static com.winemall.pages.FakeOffers.WINES;
 import static com.winemall.pages.StorefrontIT.button;
 import static com.winemall.pages.StorefrontIT.link;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static com.winemall.pages.Console.openAction;
-import static com.winemall.pages.FakeOffers.WINES;
-import java.util.List;
-import java.util.HashMap;
-import java.time.Duration;
-import com.microsoft.playwright.options.FilePayload;
-import com.microsoft.playwright.options.ColorScheme;
 
 /// The console's pages for offers of several wines, and for ballots.
 @ShopTest
@@ -70,13 +71,18 @@ class ConsoleOffersIT {
 
     @Test
     void the_actions_of_an_offer_concern_only_the_chosen_wine(Page page) {
-        shop.console.list("/api/events").add(shop.offers.add(FakeOffers.RELEASE, Duration.ofMinutes(-1)));
-        shop.console.setResponse("/api" + RELEASE + "/cancellation", shop.allocations.callOffProgress());
+        shop.console
+                .list("/api/events")
+                .add(shop.offers.add(FakeOffers.RELEASE, Duration.ofMinutes(-1)));
+        shop.console.setResponse(
+                "/api" + RELEASE + "/cancellation", shop.allocations.callOffProgress());
         shop.offers.item(2).putAll(Map.of("quantity", 24, "remaining", 7));
         var query = "?productId=" + WINES.get(2);
         open(page, "/console" + RELEASE);
 
-        page.waitForRequest(it -> it.url().contains("/holders" + query), page.locator("[name=item]").nth(2)::check);
+        page.waitForRequest(
+                it -> it.url().contains("/holders" + query),
+                page.locator("[name=item]").nth(2)::check);
         var form = openAction(page, "Change the quantity");
         assertThat(form.getByLabel("New quantity")).hasValue("24");
         form.getByLabel("New quantity").fill("30");
@@ -89,7 +95,8 @@ class ConsoleOffersIT {
 
         button(page, "Call off this wine").click();
         page.locator("dialog[open] [name=message]").fill("Corked.");
-        assertThat(send(page, page.locator("dialog[open] .danger"))).contains("/cancellation" + query);
+        assertThat(send(page, page.locator("dialog[open] .danger")))
+                .contains("/cancellation" + query);
     }
 
     @Test
@@ -97,17 +104,20 @@ class ConsoleOffersIT {
         open(page, ALLOCATION);
 
         page.getByLabel("Paste from your spreadsheet").fill("kim@example.com\t1\t7");
-        assertThat(page.locator(".list-editor [role=status] p")).containsText(new String[] {"1 of 6", "That is 1 too many"});
+        assertThat(page.locator(".list-editor [role=status] p"))
+                .containsText(new String[] {"1 of 6", "That is 1 too many"});
         assertThat(button(page, "Save and send the offers")).isHidden();
 
         var file = "kim@example.com,4,0\nlee@example.com,2,5".getBytes(UTF_8);
-        page.getByLabel("Or upload a file").setInputFiles(new FilePayload("list.csv", "text/csv", file));
+        page.getByLabel("Or upload a file")
+                .setInputFiles(new FilePayload("list.csv", "text/csv", file));
         var title = FakeShop.text(shop.wines.get(WINES.get(1)), "title");
         assertThat(page.locator(".file-import").getByLabel(title)).hasValue("3");
         button(page, "Use this list").click();
         button(page, "Save and send the offers").click();
 
-        assertThat(page.locator(".shares td.amount")).hasText(new String[] {"0 of 4 taken", "–", "0 of 2 taken", "0 of 5 taken"});
+        assertThat(page.locator(".shares td.amount"))
+                .hasText(new String[] {"0 of 4 taken", "–", "0 of 2 taken", "0 of 5 taken"});
     }
 
     @Test
@@ -127,7 +137,9 @@ class ConsoleOffersIT {
         assertThat(page.locator("main .notice.warning")).containsText("the draw waits");
         assertThat(button(page, "Readmit")).isHidden();
         assertThat(button(page, "Download the result")).isHidden();
-        assertThat(page.waitForDownload(button(page, "Download the list")::click).path()).content().contains("\"person\"");
+        assertThat(page.waitForDownload(button(page, "Download the list")::click).path())
+                .content()
+                .contains("\"person\"");
     }
 
     @Test
@@ -136,7 +148,12 @@ class ConsoleOffersIT {
         shop.offers.add(FakeOffers.RELEASE, Duration.ofDays(1));
         closeList("DRAWN");
         StorefrontIT.logIn(page, address);
-        var pages = List.of("/console/events/plan/" + FakeOffers.RELEASE, "/console/events/new?kind=ballot", ALLOCATION, BALLOT);
+        var pages =
+                List.of(
+                        "/console/events/plan/" + FakeOffers.RELEASE,
+                        "/console/events/new?kind=ballot",
+                        ALLOCATION,
+                        BALLOT);
 
         assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }

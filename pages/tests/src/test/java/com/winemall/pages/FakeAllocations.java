@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import reactor.core.publisher.Mono;
 
 /// One allocation of the [FakeShop]: six bottles of Almaviva. Addresses at example.com have
@@ -107,7 +107,12 @@ final class FakeAllocations {
                 .GET("/api/allocations/" + ID, _ -> json(allocation()))
                 .GET(EVENT + "/allocations", _ -> json(list))
                 .PUT(EVENT + "/allocations", this::replace)
-                .POST(EVENT + "/allocations/columns", _ -> wines.size() == 1 ? FakeColumns.of("email", "quantity") : FakeColumns.of("email", "quantity", "quantity2"))
+                .POST(
+                        EVENT + "/allocations/columns",
+                        _ ->
+                                wines.size() == 1
+                                        ? FakeColumns.of("email", "quantity")
+                                        : FakeColumns.of("email", "quantity", "quantity2"))
                 .POST(EVENT + "/allocations/preview", FakeAllocations::preview)
                 .GET(
                         EVENT + "/allocations/suggestion",
@@ -125,7 +130,9 @@ final class FakeAllocations {
                                                                 "kim",
                                                                 "quantity",
                                                                 6,
-                                                                "quantities", List.of(6), "spent",
+                                                                "quantities",
+                                                                List.of(6),
+                                                                "spent",
                                                                 900_000)))))
                 .POST(
                         EVENT + "/allocations/grants",
@@ -233,12 +240,27 @@ final class FakeAllocations {
     private Map<String, Object> allocation() {
         var items = IntStream.range(0, wines.size()).mapToObj(this::item).toList();
         var allocation = new HashMap<>(items.getFirst());
-        allocation.putAll(Map.of("id", ID, "name", "Spring", "startsAt", "2099-11-27T09:00:00Z", "endsAt", ENDS_AT, "items", items));
+        allocation.putAll(
+                Map.of(
+                        "id",
+                        ID,
+                        "name",
+                        "Spring",
+                        "startsAt",
+                        "2099-11-27T09:00:00Z",
+                        "endsAt",
+                        ENDS_AT,
+                        "items",
+                        items));
         return allocation;
     }
 
     private Map<String, Object> item(int index) {
-        int listed = list.stream().mapToInt(row -> (int) FakeShop.list(row, "items").get(index).get("quantity")).sum();
+        int listed =
+                list.stream()
+                        .mapToInt(
+                                row -> (int) FakeShop.list(row, "items").get(index).get("quantity"))
+                        .sum();
         var totals =
                 Map.of(
                         "customers",
@@ -257,7 +279,11 @@ final class FakeAllocations {
                         0,
                         "free",
                         6 - listed);
-        return Map.of("productId", wines.get(index), "quantity", 6,
+        return Map.of(
+                "productId",
+                wines.get(index),
+                "quantity",
+                6,
                 "leftover",
                 Map.of("to", "STAFF"),
                 "status",
@@ -279,15 +305,22 @@ final class FakeAllocations {
     private static Map<String, Object> row(String line) {
         var cells = line.split("\t", -1);
         var quantities = quantities(cells);
-        return quantities.size() == 1 ? Map.of("email", cells[0], "quantity", quantities.getFirst()) : Map.of("email", cells[0], "quantities", quantities);
+        return quantities.size() == 1
+                ? Map.of("email", cells[0], "quantity", quantities.getFirst())
+                : Map.of("email", cells[0], "quantities", quantities);
     }
 
     private static List<Integer> quantities(String[] cells) {
-        return Stream.of(cells).skip(1).filter(it -> it.matches("\\d+")).map(Integer::valueOf).toList();
+        return Stream.of(cells)
+                .skip(1)
+                .filter(it -> it.matches("\\d+"))
+                .map(Integer::valueOf)
+                .toList();
     }
 
     private static Map<String, Object> listed(Map<String, Object> row) {
-        List<?> quantities = row.get("quantities") instanceof List<?> all ? all : List.of(row.get("quantity"));
+        List<?> quantities =
+                row.get("quantities") instanceof List<?> all ? all : List.of(row.get("quantity"));
         var share = share(quantities.getFirst());
         share.put("items", quantities.stream().map(FakeAllocations::share).toList());
         share.putAll(member(FakeShop.text(row, "email")));
@@ -313,7 +346,9 @@ final class FakeAllocations {
                         row.putAll(
                                 Map.of(
                                         "row",
-                                        rows.size() + 1, "quantities", quantities(cells),
+                                        rows.size() + 1,
+                                        "quantities",
+                                        quantities(cells),
                                         "quantity",
                                         Integer.valueOf(cells[1])));
                         rows.add(row);

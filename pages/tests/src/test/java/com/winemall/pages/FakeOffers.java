@@ -27,7 +27,9 @@ final class FakeOffers {
     static final String RELEASE = "six-wines";
     static final String BALLOT = "six-draws";
     static final List<String> WINES =
-            Stream.of(14, 13, 10, 7, 5, 11).map("018f0000-0000-7000-8000-%012d"::formatted).toList();
+            Stream.of(14, 13, 10, 7, 5, 11)
+                    .map("018f0000-0000-7000-8000-%012d"::formatted)
+                    .toList();
 
     private static final int MINIMUM = 3;
 
@@ -40,17 +42,60 @@ final class FakeOffers {
     /// @param startsIn negative for one that has begun
     Map<String, Object> add(String id, Duration startsIn) {
         var event = shop.releases.add(id, shop.wines.get(WINES.getFirst()), startsIn);
-        var terms = Map.of("quantity", 60, "remaining", 60, "waiting", 0, "perCustomer", 3, "status", event.get("status"));
-        event.putAll(Map.of("name", "The winter cellar", "minimumBottles", MINIMUM, "items", items(terms)));
+        var terms =
+                Map.of(
+                        "quantity",
+                        60,
+                        "remaining",
+                        60,
+                        "waiting",
+                        0,
+                        "perCustomer",
+                        3,
+                        "status",
+                        event.get("status"));
+        event.putAll(
+                Map.of(
+                        "name",
+                        "The winter cellar",
+                        "minimumBottles",
+                        MINIMUM,
+                        "items",
+                        items(terms)));
         return event;
     }
 
     /// Adds the ballot, or moves it to another stage.
     void ballot(String stage) {
-        var event = shop.releases.events.containsKey(BALLOT) ? shop.releases.events.get(BALLOT) : add(BALLOT, Duration.ofHours(-1));
+        var event =
+                shop.releases.events.containsKey(BALLOT)
+                        ? shop.releases.events.get(BALLOT)
+                        : add(BALLOT, Duration.ofHours(-1));
         var until = Instant.now().plus(Duration.ofHours(2));
-        var ballot = Map.of("stage", stage, "entries", 1204, "winsMax", 2, "entriesUntil", until, "listClosesAt", until, "drawAt", until.plus(Duration.ofHours(1)));
-        event.putAll(Map.of("kind", "BALLOT", "waitingLine", false, "paymentWindow", "PT24H", "ballot", ballot));
+        var ballot =
+                Map.of(
+                        "stage",
+                        stage,
+                        "entries",
+                        1204,
+                        "winsMax",
+                        2,
+                        "entriesUntil",
+                        until,
+                        "listClosesAt",
+                        until,
+                        "drawAt",
+                        until.plus(Duration.ofHours(1)));
+        event.putAll(
+                Map.of(
+                        "kind",
+                        "BALLOT",
+                        "waitingLine",
+                        false,
+                        "paymentWindow",
+                        "PT24H",
+                        "ballot",
+                        ballot));
     }
 
     /// Offers the customer two bottles of each wine.
@@ -62,14 +107,22 @@ final class FakeOffers {
         allocation.putAll(Map.of("minimumBottles", MINIMUM, "items", items(share)));
     }
 
-    /// Gives the customer's lot a place for the first two wines, and this many bottles of the first.
+    /// Gives the customer's lot a place for the first two wines, and this many bottles of the
+    /// first.
     void draw(int won) {
         Map<String, Object> entry = new HashMap<>(Map.of("outcome", "WAITING"));
-        entry.put("items", List.of(
-                Map.of("productId", WINES.get(0), "quantity", 2, "place", 31, "won", won),
-                Map.of("productId", WINES.get(1), "quantity", 1, "place", 802, "won", 0)));
+        entry.put(
+                "items",
+                List.of(
+                        Map.of("productId", WINES.get(0), "quantity", 2, "place", 31, "won", won),
+                        Map.of("productId", WINES.get(1), "quantity", 1, "place", 802, "won", 0)));
         if (won > 0) {
-            entry.putAll(Map.of("outcome", "ADMITTED", "orderId", order(BALLOT, List.of(units(0, won)))));
+            entry.putAll(
+                    Map.of(
+                            "outcome",
+                            "ADMITTED",
+                            "orderId",
+                            order(BALLOT, List.of(units(0, won)))));
         }
         shop.releases.entries.put(BALLOT, entry);
         ballot("DRAWN");
@@ -85,8 +138,12 @@ final class FakeOffers {
 
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
-                .POST("/api/events/" + RELEASE + "/entries", request -> request.bodyToMono(OBJECT).flatMap(this::admit))
-                .POST("/api/events/" + BALLOT + "/entries", request -> request.bodyToMono(OBJECT).flatMap(this::enter))
+                .POST(
+                        "/api/events/" + RELEASE + "/entries",
+                        request -> request.bodyToMono(OBJECT).flatMap(this::admit))
+                .POST(
+                        "/api/events/" + BALLOT + "/entries",
+                        request -> request.bodyToMono(OBJECT).flatMap(this::enter))
                 .build();
     }
 
@@ -106,7 +163,18 @@ final class FakeOffers {
         if (body.get("acceptsFewer").equals(false) && !got.equals(body.get("items"))) {
             return problem(HttpStatus.CONFLICT, "SOLD_OUT");
         }
-        Map<String, Object> entry = Map.of("outcome", "ADMITTED", "orderId", order(RELEASE, got), "number", 17, "receipt", FakeReleases.receipt(RELEASE, 17), "items", Stream.concat(got.stream(), queued.stream()).toList());
+        Map<String, Object> entry =
+                Map.of(
+                        "outcome",
+                        "ADMITTED",
+                        "orderId",
+                        order(RELEASE, got),
+                        "number",
+                        17,
+                        "receipt",
+                        FakeReleases.receipt(RELEASE, 17),
+                        "items",
+                        Stream.concat(got.stream(), queued.stream()).toList());
         shop.releases.entries.put(RELEASE, entry);
         return ServerResponse.status(HttpStatus.CREATED).bodyValue(entry);
     }
@@ -125,7 +193,16 @@ final class FakeOffers {
             var wine = text(units, "productId");
             long amount = priceOf(wine) * (int) units.get("quantity");
             var line = new HashMap<>(units);
-            line.putAll(Map.of("name", shop.wines.get(wine).get("title"), "unitPrice", priceOf(wine), "amount", amount, "discount", 0));
+            line.putAll(
+                    Map.of(
+                            "name",
+                            shop.wines.get(wine).get("title"),
+                            "unitPrice",
+                            priceOf(wine),
+                            "amount",
+                            amount,
+                            "discount",
+                            0));
             lines.add(line);
             total += amount;
         }

@@ -21,22 +21,29 @@ final class FakeRelatedEntries {
 
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
-                .GET("/api/events/{id}/related-entries", _ -> json(pageOf(List.of(entry("Minjun"), entry("Jiho")), 0, 100)))
-                .PUT(EXCLUSION, request -> {
-                    excluded.add(request.pathVariable("customerId"));
-                    return ServerResponse.noContent().build();
-                })
-                .DELETE(EXCLUSION, request -> {
-                    excluded.remove(request.pathVariable("customerId"));
-                    return ServerResponse.noContent().build();
-                })
+                .GET(
+                        "/api/events/{id}/related-entries",
+                        _ -> json(pageOf(List.of(entry("Minjun"), entry("Jiho")), 0, 100)))
+                .PUT(
+                        EXCLUSION,
+                        request -> {
+                            excluded.add(request.pathVariable("customerId"));
+                            return ServerResponse.noContent().build();
+                        })
+                .DELETE(
+                        EXCLUSION,
+                        request -> {
+                            excluded.remove(request.pathVariable("customerId"));
+                            return ServerResponse.noContent().build();
+                        })
                 .build();
     }
 
     private Map<String, Object> entry(String name) {
         Map<String, Object> entry = new HashMap<>();
         entry.putAll(Map.of("group", 1, "groupSize", 2, "shared", List.of("MAILBOX", "ADDRESS")));
-        entry.putAll(Map.of("customerId", name, "name", name, "email", "lee+" + name + "@example.com"));
+        entry.putAll(
+                Map.of("customerId", name, "name", name, "email", "lee+" + name + "@example.com"));
         if (excluded.contains(name)) {
             entry.put("excludedBy", "Kim Seoyeon");
         }

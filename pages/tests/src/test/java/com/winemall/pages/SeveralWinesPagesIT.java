@@ -56,7 +56,8 @@ class SeveralWinesPagesIT {
 
         page.reload();
 
-        assertThat(page.locator(".offer-bar")).containsText("2 bottles for 400,000 won The minimum is 3 bottles. Add 1 more.");
+        assertThat(page.locator(".offer-bar"))
+                .containsText("2 bottles for 400,000 won The minimum is 3 bottles. Add 1 more.");
         assertThat(button(page, "Opens at")).isInViewport();
         assertThat(button(page, "Opens at")).isDisabled();
         assertThat(requests).isNotEmpty().noneMatch(url -> url.contains("/api/"));
@@ -81,9 +82,17 @@ class SeveralWinesPagesIT {
 
         assertThat(button(page, "Pay 400,000 won")).isVisible();
         assertThat(page.getByText("Tondonia Reserva 2011: 1 of 2")).isInViewport();
-        assertThat(shop.releases.wanted.get(RELEASE)).isEqualTo(Map.of("items", List.of(units(0, 2), units(1, 2), units(2, 1)), "acceptsFewer", true));
+        assertThat(shop.releases.wanted.get(RELEASE))
+                .isEqualTo(
+                        Map.of(
+                                "items",
+                                List.of(units(0, 2), units(1, 2), units(2, 1)),
+                                "acceptsFewer",
+                                true));
         assertThat(wine(page, 2)).containsText("7th in the queue");
-        page.waitForRequest(request -> request.url().endsWith("/wishes/me?productId=" + WINES.get(5)), () -> page.getByText("Would you like more bottles?").click());
+        page.waitForRequest(
+                request -> request.url().endsWith("/wishes/me?productId=" + WINES.get(5)),
+                () -> page.getByText("Would you like more bottles?").click());
 
         link(page, "View order").first().click();
         assertThat(page.getByText("has to keep 3 bottles")).isVisible();
@@ -103,7 +112,8 @@ class SeveralWinesPagesIT {
         button(page, "Order these wines").click();
 
         assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
-        assertThat(shop.allocations.received).containsExactly(Map.of("items", List.of(units(0, 1), units(5, 2))));
+        assertThat(shop.allocations.received)
+                .containsExactly(Map.of("items", List.of(units(0, 1), units(5, 2))));
     }
 
     @Test
@@ -118,7 +128,8 @@ class SeveralWinesPagesIT {
         choose(page, 3);
         button(page, "Save my entry").click();
         assertThat(wine(page, 0)).containsText("You have entered for 3 bottles");
-        assertThat(shop.releases.entries.get(BALLOT)).containsEntry("items", List.of(units(0, 3), units(1, 1)));
+        assertThat(shop.releases.entries.get(BALLOT))
+                .containsEntry("items", List.of(units(0, 3), units(1, 1)));
         button(page, "Withdraw").click();
         page.locator("dialog[open] .danger").click();
 
@@ -139,7 +150,16 @@ class SeveralWinesPagesIT {
         shop.offers.draw(0);
         assertThat(heading(page, "You did not win in the draw")).isVisible();
         shop.offers.draw(2);
-        shop.say(Map.of("type", "order", "id", shop.releases.entries.get(BALLOT).get("orderId"), "status", "NOTPAYED", "at", Instant.now().toString()));
+        shop.say(
+                Map.of(
+                        "type",
+                        "order",
+                        "id",
+                        shop.releases.entries.get(BALLOT).get("orderId"),
+                        "status",
+                        "NOTPAYED",
+                        "at",
+                        Instant.now().toString()));
 
         assertThat(button(page, "Pay 200,000 won")).isVisible();
         assertThat(wine(page, 0)).containsText("31st in the draw · 2 bottles for you");

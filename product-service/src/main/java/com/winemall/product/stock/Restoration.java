@@ -11,8 +11,8 @@ import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Carries out one [RestoreStock]. The order was paid, so it gets its units ahead of the queue.
 final class Restoration {

@@ -42,7 +42,8 @@ public class SellAtCounterHandler {
 
     /// Returns what a sale would take now.
     public Optional<Taking> preview(ProductId productId, int units) {
-        return lock(productId).map(batch -> batch.sellAtCounter(productId, units, "preview").withOffers(items));
+        return lock(productId)
+                .map(batch -> batch.sellAtCounter(productId, units, "preview").withOffers(items));
     }
 
     private Optional<Taking> take(Movement loss) {

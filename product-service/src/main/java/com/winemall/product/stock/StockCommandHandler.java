@@ -21,10 +21,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import java.util.stream.Stream;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Handles a poll of stock commands in one transaction.

@@ -23,7 +23,8 @@ public record Taking(
     Taking withOffers(OfferItems items) {
         var offers =
                 sales.stream()
-                        .map(it -> new FromSale(items.offerOf(it.eventId), it.quantity, it.promised))
+                        .map(it ->
+                                new FromSale(items.offerOf(it.eventId), it.quantity, it.promised))
                         .toList();
         return new Taking(free, offers, unpaidOrders, paidOrders, unknown);
     }

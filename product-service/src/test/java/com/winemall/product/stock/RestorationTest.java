@@ -8,15 +8,15 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
-import java.util.Map;
-import com.winemall.contracts.SaleId;
 import org.junit.jupiter.api.Test;
 
 /// The stock of a paid order is restored. The wine had three bottles.
@@ -49,17 +49,26 @@ class RestorationTest {
     @Test
     void each_line_of_an_offer_is_restored_from_the_allotment_of_its_item() {
         var second = new ProductId(new UUID(0, 2));
-        var items = Map.of(WINE.value(), new SaleId(new UUID(5, 1)), second.value(), new SaleId(new UUID(5, 2)));
+        var items =
+                Map.of(
+                        WINE.value(),
+                        new SaleId(new UUID(5, 1)),
+                        second.value(),
+                        new SaleId(new UUID(5, 2)));
         stocks.put(second, 3);
         stocks.inOneTransaction(
                 NOON,
                 batch -> {
-                    items.forEach((wine, item) -> batch.handle(Asked.allot(item, new ProductId(wine), 3, null, 1)));
+                    items.forEach((wine, item) ->
+                            batch.handle(Asked.allot(item, new ProductId(wine), 3, null, 1)));
                     return List.of();
                 });
         var lines = List.of(new ReducedLine(WINE, 2, 0), new ReducedLine(second, 1, 0));
 
-        var outcome = restore(new RestoreStock(ORDER, new CustomerId(new UUID(2, 1)), items, lines, Set.of()));
+        var outcome =
+                restore(
+                        new RestoreStock(
+                                ORDER, new CustomerId(new UUID(2, 1)), items, lines, Set.of()));
 
         assertThat(outcome.sold()).containsExactly(TWO, new OrderLine(second, 1));
     }

@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 /// Something that a customer, a member of staff, a bank or time can do in a [History].
 ///
 /// To add one, write a method that takes a [Turn], and list it in [CustomerActions],
-/// [StaffActions], [MoneyActions], [TillActions], [SaleActions] or [CalendarActions]. The method calls a real
-/// rule. If the rule agrees, the method tells what happened, and writes it into the [OrderNotes].
-/// The [MerchantLaws] are checked after each action.
+/// [StaffActions], [MoneyActions], [TillActions], [SaleActions] or [CalendarActions]. The method
+/// calls a real rule. If the rule agrees, the method tells what happened, and writes it into the
+/// [OrderNotes]. The [MerchantLaws] are checked after each action.
 ///
 /// @param weight how often it is drawn, compared with the others
 /// @param suits the orders for which it makes sense; it is now and then tried on others, too. It is

@@ -1,6 +1,7 @@
 package com.winemall.simulation;
 
 import static com.winemall.simulation.SaleWorld.require;
+
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.core.LineItem;
@@ -20,7 +21,9 @@ record BallotLaws(SimulatedSale sale) {
     void check() {
         var list = sale.ballot.progress().list();
         if (list != null && sale.current().deletedAt() == null) {
-            require(list.lots() == sale.ballot.entries.size(), "the entries have changed after the list closed");
+            require(
+                    list.lots() == sale.ballot.entries.size(),
+                    "the entries have changed after the list closed");
             theResultFollowsFromTheList(list);
         }
         sale.ballot.entries.values().forEach(it -> hasOneOutcome(it.customerId()));
@@ -29,8 +32,11 @@ record BallotLaws(SimulatedSale sale) {
     /// Draws again at one go, as a visitor would.
     private void theResultFollowsFromTheList(Ballot.ClosedList list) {
         var beacon = sale.ballot.progress().beacon();
-        require((beacon == null) == (BallotTerms.of(sale.offer()).beacon() == null), "the draw did not wait for the beacon");
-        var seed = sale.ballot.lottery().secret() + ":" + (beacon == null ? "" : beacon.randomness());
+        require(
+                (beacon == null) == (BallotTerms.of(sale.offer()).beacon() == null),
+                "the draw did not wait for the beacon");
+        var seed =
+                sale.ballot.lottery().secret() + ":" + (beacon == null ? "" : beacon.randomness());
         List<String> winners = new ArrayList<>();
         for (var item : sale.items()) {
             int position = item.current().item().position();
@@ -38,14 +44,27 @@ record BallotLaws(SimulatedSale sale) {
             var lots =
                     sale.ballot.entries.values().stream()
                             .filter(it -> it.units().get(position) > 0)
-                            .sorted(Comparator.comparing(it -> Lottery.hash(seed + ":" + item.wine() + ":" + it.person())))
+                            .sorted(
+                                    Comparator.comparing(it ->
+                                            Lottery.hash(
+                                                    seed + ":" + item.wine() + ":" + it.person())))
                             .toList();
             for (var lot : lots) {
                 int asked = lot.units().get(position);
                 int units = lot.acceptsFewer() ? Math.min(asked, free) : asked;
-                if (units > 0 && units <= free && Collections.frequency(winners, lot.person()) < winsMax()) {
-                    var line = "{\"productId\":\"%s\",\"place\":%d,\"person\":\"%s\",\"units\":%d,".formatted(item.wine(), lots.indexOf(lot) + 1, lot.person(), units);
-                    require(sale.ballot.result.get(winners.size()).startsWith(line), "the result lacks " + line);
+                if (units > 0
+                        && units <= free
+                        && Collections.frequency(winners, lot.person()) < winsMax()) {
+                    var line =
+                            "{\"productId\":\"%s\",\"place\":%d,\"person\":\"%s\",\"units\":%d,"
+                                    .formatted(
+                                            item.wine(),
+                                            lots.indexOf(lot) + 1,
+                                            lot.person(),
+                                            units);
+                    require(
+                            sale.ballot.result.get(winners.size()).startsWith(line),
+                            "the result lacks " + line);
                     winners.add(lot.person());
                     free -= units;
                 }
@@ -55,9 +74,19 @@ record BallotLaws(SimulatedSale sale) {
     }
 
     private void hasOneOutcome(CustomerId customer) {
-        var wines = sale.orders().stream().filter(it -> it.customerId().equals(customer)).flatMap(it -> it.lines().stream()).map(LineItem::productId).toList();
-        require(wines.size() <= winsMax() && Set.copyOf(wines).size() == wines.size(), customer + " has won " + wines);
-        require(!wines.isEmpty() || sale.notices().stream().anyMatch(it -> it.customerId().equals(customer)), customer + " was not told the result");
+        var wines =
+                sale.orders().stream()
+                        .filter(it -> it.customerId().equals(customer))
+                        .flatMap(it -> it.lines().stream())
+                        .map(LineItem::productId)
+                        .toList();
+        require(
+                wines.size() <= winsMax() && Set.copyOf(wines).size() == wines.size(),
+                customer + " has won " + wines);
+        require(
+                !wines.isEmpty()
+                        || sale.notices().stream().anyMatch(it -> it.customerId().equals(customer)),
+                customer + " was not told the result");
     }
 
     private int winsMax() {

@@ -15,11 +15,11 @@ import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.sales.core.SaleKind;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Map;
-import java.util.EnumMap;
+import java.util.Objects;
 import java.util.Set;
 
 /// What a merchant expects of the shop, whatever customers and staff do. The laws compare the
@@ -363,7 +363,8 @@ final class MerchantLaws {
                         "The shop has stopped waiting for the money of %s.",
                         notes);
             } else if (order.status() == OrderStatus.TIMEOUT
-                    && List.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT).contains(order.origin())) {
+                    && List.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT)
+                            .contains(order.origin())) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
                         SimulatedShop.LONG_TIME_TO_PAY,
@@ -735,7 +736,8 @@ final class MerchantLaws {
                 var asked = shop.askedOfBallot.getOrDefault(notes.customer, Bottles.NONE);
                 var winsMax = shop.sales.get(SaleKind.BALLOT).current().plan().ballot().winsMax();
                 require(
-                        won.among(asked).equals(won) && (winsMax == null || won.wines().size() <= winsMax),
+                        won.among(asked).equals(won)
+                                && (winsMax == null || won.wines().size() <= winsMax),
                         BALLOT,
                         "%s has asked for %s, and has won %s.",
                         notes.customer,

@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.NewList;
@@ -13,9 +14,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import com.winemall.order.orders.core.OrderOrigin;
 import java.util.Map;
+import java.util.Set;
 
 /// What the merchant and the customers do with releases, allocations and ballots in a [History].
 final class SaleActions {
@@ -55,7 +55,8 @@ final class SaleActions {
         boolean isAllocation = kind == SaleKind.ALLOCATION;
         int quantity = isAllocation ? 7 : 3;
         var wines = WINES.subList(0, turn.between(1, WINES.size()));
-        if (shop.sales.containsKey(kind) || wines.stream().anyMatch(it -> shop.available(it) < quantity)) {
+        if (shop.sales.containsKey(kind)
+                || wines.stream().anyMatch(it -> shop.available(it) < quantity)) {
             return;
         }
         int minimum = turn.oneOf(List.of(0, 0, 2, 3, 7));
@@ -96,7 +97,8 @@ final class SaleActions {
 
     private static BallotTerms ballotTerms(Turn turn) {
         var until = turn.shop().now().plus(TIME_TO_ENTER);
-        return new BallotTerms(until, until, until.plus(Duration.ofHours(1)), turn.chance(30) ? 1 : null, null);
+        return new BallotTerms(
+                until, until, until.plus(Duration.ofHours(1)), turn.chance(30) ? 1 : null, null);
     }
 
     private static void callSaleOff(Turn turn) {
@@ -154,7 +156,10 @@ final class SaleActions {
 
     private static void takeShare(Turn turn, SimulatedSale allocation, Customer customer) {
         var units = choice(turn, allocation);
-        order(turn, "takes a share", allocation.changeShare(customer.id(), it -> it.take(units, null)));
+        order(
+                turn,
+                "takes a share",
+                allocation.changeShare(customer.id(), it -> it.take(units, null)));
     }
 
     private static void order(Turn turn, String what, SimulatedService.Following request) {
@@ -163,7 +168,8 @@ final class SaleActions {
         shop.run(request);
         if (shop.notes().size() > before) {
             var notes = shop.notes().getLast();
-            turn.tell("%s %s, and gets %s. This is %s.", notes.customer, what, notes.ordered, notes);
+            turn.tell(
+                    "%s %s, and gets %s. This is %s.", notes.customer, what, notes.ordered, notes);
         }
     }
 
@@ -175,7 +181,8 @@ final class SaleActions {
                         allocation.changeShare(
                                 customer.id(),
                                 it -> {
-                                    if (it.wish(item.id(), more.lines().getFirst().quantity()).isEmpty()) {
+                                    if (it.wish(item.id(), more.lines().getFirst().quantity())
+                                            .isEmpty()) {
                                         turn.tell("%s wishes for another %s.", customer, more);
                                     }
                                 }));
@@ -197,7 +204,8 @@ final class SaleActions {
     }
 
     private static void leaveBallot(Turn turn, SimulatedSale sale, Customer customer) {
-        if (sale.entryRules().whyClosed().isEmpty() && turn.shop().askedOfBallot.remove(customer) != null) {
+        if (sale.entryRules().whyClosed().isEmpty()
+                && turn.shop().askedOfBallot.remove(customer) != null) {
             sale.ballot.withdraw(Set.of(customer.id()));
             turn.tell("%s leaves the ballot.", customer);
         }

@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Simulates releases, allocations and ballots. It takes the same properties as [PlaceOrderSimulation].
+/// Simulates releases, allocations and ballots. It takes the same properties as
+/// [PlaceOrderSimulation].
 class SaleSimulation {
 
     private static final long SEEDS_DEFAULT = 500;
@@ -58,7 +59,19 @@ class SaleSimulation {
 
     @Test
     void a_ballot_follows_its_list_and_no_unit_is_promised_twice_or_lost() {
-        simulate(SaleKind.BALLOT, "BALLOT PAID", "BALLOT ENDED", "BallotLost", "next lot", "SaleCalledOff", "several wines paid", "kept without a wine that was called off", "deleted", "written off", "sold at the counter", "given back");
+        simulate(
+                SaleKind.BALLOT,
+                "BALLOT PAID",
+                "BALLOT ENDED",
+                "BallotLost",
+                "next lot",
+                "SaleCalledOff",
+                "several wines paid",
+                "kept without a wine that was called off",
+                "deleted",
+                "written off",
+                "sold at the counter",
+                "given back");
     }
 
     private static void simulate(SaleKind kind, String... expected) {

@@ -6,6 +6,8 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.orchestrator.saga.ChargeSettings;
@@ -16,48 +18,46 @@ import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.core.BallotStage;
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.NewList;
+import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.OfferRules;
 import com.winemall.order.sales.core.Placing;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.Share;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.UUID;
-import com.winemall.order.sales.core.NewList;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Collection;
 import java.util.TreeMap;
-import com.winemall.contracts.SaleId;
-import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.LockedOffer;
-import com.winemall.order.sales.core.Share;
+import java.util.UUID;
 import java.util.function.Supplier;
-import com.winemall.order.sales.core.BallotStage;
-import com.winemall.order.sales.core.BallotTerms;
-import com.winemall.order.sales.core.Beacon;
-import com.winemall.order.sales.core.OfferRules;
 
-/// One simulated release, allocation or ballot of one to three wines, with one seed. Customers enter, wish, pay, cancel or sleep.
-/// The merchant changes, shrinks, closes, cancels or deletes the sale, and strangers order the same
-/// wine, during all kinds of failures.
+/// One simulated release, allocation or ballot of one to three wines, with one seed. Customers
+/// enter, wish, pay, cancel or sleep. The merchant changes, shrinks, closes, cancels or deletes the
+/// sale, and strangers order the same wine, during all kinds of failures.
 final class SaleWorld {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
@@ -113,7 +113,23 @@ final class SaleWorld {
             var wine = new ProductId(new UUID(0, 1 + i));
             stock.add(wine, "Wine " + i, SimulatedStock.PRICE, 1, 4 + random.nextInt(10));
             var plan =
-                    new SalePlan("Spring", wine, 3 + random.nextInt(6), null, start, end, 3, false, null, List.of(), null, Safeguards.NONE, null, List.of(), minimum, ballot);
+                    new SalePlan(
+                            "Spring",
+                            wine,
+                            3 + random.nextInt(6),
+                            null,
+                            start,
+                            end,
+                            3,
+                            false,
+                            null,
+                            List.of(),
+                            null,
+                            Safeguards.NONE,
+                            null,
+                            List.of(),
+                            minimum,
+                            ballot);
             var leftover =
                     kind != SaleKind.ALLOCATION || random.nextBoolean()
                             ? Leftover.FOR_SALE
@@ -127,13 +143,23 @@ final class SaleWorld {
     private BallotTerms planBallot(Instant start) {
         var round = random.nextBoolean() ? new Beacon.Round("c4", "ab", "test", 0, 3, 7) : null;
         var winsMax = random.nextBoolean() ? Integer.valueOf(1 + random.nextInt(2)) : null;
-        return new BallotTerms(start.plusSeconds(30), start.plusSeconds(32), start.plusSeconds(35), winsMax, round);
+        return new BallotTerms(
+                start.plusSeconds(30),
+                start.plusSeconds(32),
+                start.plusSeconds(35),
+                winsMax,
+                round);
     }
 
     private void theBeaconAnswers() {
         if (sale.isBallotRunning() && !sale.ballot.progress().hasBeenDrawn()) {
-            if (sale.ballot.progress().stage(sale.offer(), orders.now()) == BallotStage.AWAITING_BEACON) {
-                network.act(() -> sale.changeBallot(it -> it.receive(new Beacon.Value(7, Long.toHexString(random.nextLong()), "51"))));
+            if (sale.ballot.progress().stage(sale.offer(), orders.now())
+                    == BallotStage.AWAITING_BEACON) {
+                network.act(() ->
+                        sale.changeBallot(it ->
+                                it.receive(
+                                        new Beacon.Value(
+                                                7, Long.toHexString(random.nextLong()), "51"))));
             }
             network.after(TICK, this::theBeaconAnswers);
         }
@@ -146,7 +172,11 @@ final class SaleWorld {
         if (sale.current().isBallot()) {
             for (int i = 0; i < 10; i++) {
                 var customer = customer(i);
-                network.at(START.plus(network.some(60_000)), () -> network.act(() -> inABallot(anyItem(), customer, 1 + random.nextInt(3))));
+                network.at(
+                        START.plus(network.some(60_000)),
+                        () ->
+                                network.act(() ->
+                                        inABallot(anyItem(), customer, 1 + random.nextInt(3))));
             }
             network.at(START.plus(network.some(150_000)), this::theBeaconAnswers);
         }
@@ -192,7 +222,8 @@ final class SaleWorld {
         Set<String> happened = new HashSet<>();
         for (var item : sale.items()) {
             item.orders().forEach(order -> happened.add(order.origin() + " " + item.state(order)));
-            if (item.current().cancellation() != null && item.orders().stream().anyMatch(it -> !it.status().isEnded())) {
+            if (item.current().cancellation() != null
+                    && item.orders().stream().anyMatch(it -> !it.status().isEnded())) {
                 happened.add("kept without a wine that was called off");
             }
             if (item.current().shrinkage().taken() > 0) {
@@ -205,13 +236,15 @@ final class SaleWorld {
         if (sale.current().deletedAt() != null) {
             happened.add("deleted");
         }
-        if (sale.ballot.lots.values().stream().anyMatch(it -> it.won() == 0 && it.orderId() != null)) {
+        if (sale.ballot.lots.values().stream()
+                .anyMatch(it -> it.won() == 0 && it.orderId() != null)) {
             happened.add("next lot");
         }
         if (!writtenOff.isEmpty()) {
             happened.add("written off");
         }
-        if (sale.orders().stream().anyMatch(it -> it.lines().size() > 1 && !it.status().isEnded())) {
+        if (sale.orders().stream()
+                .anyMatch(it -> it.lines().size() > 1 && !it.status().isEnded())) {
             happened.add("several wines paid");
         }
         sale.notices().forEach(notice -> happened.add(notice.getClass().getSimpleName()));
@@ -241,7 +274,10 @@ final class SaleWorld {
 
     private boolean isOver() {
         return sale.offer().items().stream()
-                        .allMatch(it -> it.status() == SaleStatus.CLOSED && (it.cancellation() == null || it.cancellation().isFinished()))
+                        .allMatch(it ->
+                                it.status() == SaleStatus.CLOSED
+                                        && (it.cancellation() == null
+                                                || it.cancellation().isFinished()))
                 && !sale.isBallotRunning()
                 && orders.isSettled()
                 && orchestrator.sagas().stream().allMatch(Saga::isEnded);
@@ -300,7 +336,10 @@ final class SaleWorld {
         var wanted = withOtherWines(item, quantity);
         return random.nextInt(8) == 0
                 ? sale.withdrawFromBallot(customer)
-                : sale.enterBallot(customer, sale.items().stream().map(it -> wanted.getOrDefault(it.id(), 0)).toList(), random.nextBoolean());
+                : sale.enterBallot(
+                        customer,
+                        sale.items().stream().map(it -> wanted.getOrDefault(it.id(), 0)).toList(),
+                        random.nextBoolean());
     }
 
     private Following inAnAllocation(SimulatedItem item, CustomerId customer, int quantity) {
@@ -308,8 +347,11 @@ final class SaleWorld {
             case 0, 1 -> sale.changeOffer(this::changeTheList);
             case 2 -> sale.change(item, it -> it.list().give(customer, quantity, STAFF));
             case 3 -> sale.changeShare(customer, LockedShare::decline);
-            case 4, 5, 6, 7 -> sale.changeShare(customer, it -> it.wish(item.id(), random.nextInt(4)));
-            default -> sale.changeShare(customer, it -> take(it, customer, withOtherWines(item, quantity)));
+            case 4, 5, 6, 7 ->
+                    sale.changeShare(customer, it -> it.wish(item.id(), random.nextInt(4)));
+            default ->
+                    sale.changeShare(
+                            customer, it -> take(it, customer, withOtherWines(item, quantity)));
         };
     }
 
@@ -331,7 +373,9 @@ final class SaleWorld {
     private void changeTheList(LockedOffer locked) {
         SequencedMap<CustomerId, List<Integer>> list = new LinkedHashMap<>();
         for (int i = 0; i < CUSTOMERS; i++) {
-            list.put(customer(random.nextInt(CUSTOMERS)), random.ints(sale.items().size(), 0, 3).boxed().toList());
+            list.put(
+                    customer(random.nextInt(CUSTOMERS)),
+                    random.ints(sale.items().size(), 0, 3).boxed().toList());
         }
         boolean isRefused = new NewList(list).applyTo(locked, STAFF).isPresent();
         require(
@@ -340,12 +384,31 @@ final class SaleWorld {
     }
 
     private Following askForMore(SimulatedItem item) {
-        var plans = sale.items().stream().map(it -> extended(it.current().plan(), it == item ? 2 : 0)).toList();
+        var plans =
+                sale.items().stream()
+                        .map(it -> extended(it.current().plan(), it == item ? 2 : 0))
+                        .toList();
         return sale.command(it -> it.replan(plans, _ -> Leftover.FOR_SALE, STAFF));
     }
 
     private static SalePlan extended(SalePlan it, int moreUnits) {
-        return new SalePlan(it.name(), it.productId(), it.quantity() + moreUnits, it.price(), it.startsAt(), it.endsAt().plusSeconds(10), it.perCustomer(), false, null, List.of(), null, Safeguards.NONE, null, List.of(), it.minimumBottles(), it.ballot());
+        return new SalePlan(
+                it.name(),
+                it.productId(),
+                it.quantity() + moreUnits,
+                it.price(),
+                it.startsAt(),
+                it.endsAt().plusSeconds(10),
+                it.perCustomer(),
+                false,
+                null,
+                List.of(),
+                null,
+                Safeguards.NONE,
+                null,
+                List.of(),
+                it.minimumBottles(),
+                it.ballot());
     }
 
     /// Bottles break, or the merchant wants them for the shelf.
@@ -372,8 +435,10 @@ final class SaleWorld {
                                         && it.state() != Draw.State.ENDED);
         int all = sale.items().stream().mapToInt(it -> offered(it, customer)).sum();
         boolean isTheirs =
-                wanted.keySet().stream().allMatch(it -> wanted.get(it) <= offered(sale.item(it), customer))
-                        && wanted.values().stream().mapToInt(it -> it).sum() >= Math.min(all, sale.current().plan().minimumBottles());
+                wanted.keySet().stream()
+                                .allMatch(it -> wanted.get(it) <= offered(sale.item(it), customer))
+                        && wanted.values().stream().mapToInt(it -> it).sum()
+                                >= Math.min(all, sale.current().plan().minimumBottles());
         var result = locked.take(wanted, null);
         require(
                 hasOrder || isTheirs == result instanceof Placing.Placed,
@@ -443,7 +508,9 @@ final class SaleWorld {
     private boolean isCalledOffWithOtherWines(Order order) {
         return order.cancellation() != null
                 && CORKED.equals(order.cancellation().message())
-                && order.linesLeft().stream().anyMatch(it -> sale.item(order.itemOf(it)).current().cancellation() == null);
+                && order.linesLeft().stream()
+                        .anyMatch(
+                                it -> sale.item(order.itemOf(it)).current().cancellation() == null);
     }
 
     private void afterTransaction() {
@@ -457,7 +524,8 @@ final class SaleWorld {
         noticesSeen = sale.notices().size();
         require(Set.copyOf(mails).size() == mails.size(), "a customer got a mail for each wine");
         require(
-                sale.items().stream().map(it -> it.current().plan().endsAt()).distinct().count() == 1,
+                sale.items().stream().map(it -> it.current().plan().endsAt()).distinct().count()
+                        == 1,
                 "the wines end at different times");
     }
 
@@ -477,7 +545,8 @@ final class SaleWorld {
     private void nothingIsPromisedTwice(SimulatedItem item) {
         var current = item.current();
         require(
-                stock.gone(item.wine()) + stock.held(item.wine()) >= lost(item) + stock.withOrders(item.wine()),
+                stock.gone(item.wine()) + stock.held(item.wine())
+                        >= lost(item) + stock.withOrders(item.wine()),
                 "a broken unit is for sale");
 
         int promised = 0;
@@ -531,7 +600,8 @@ final class SaleWorld {
                         it.customerId().equals(customer)
                                 && it.action() == Action.GRANTED
                                 && (it.state() == Draw.State.ENDED
-                                        || item.lineOf(orders.get(it.orderId())).quantity() < it.ordered()));
+                                        || item.lineOf(orders.get(it.orderId())).quantity()
+                                                < it.ordered()));
     }
 
     private void nothingIsLost(SimulatedItem item) {
@@ -541,7 +611,12 @@ final class SaleWorld {
         require(stock.held(item.wine()) == 0, stock.held(item.wine()) + " units are still held");
         require(
                 stock.gone(item.wine()) == sold + lost(item),
-                stock.gone(item.wine()) + " units are gone, " + sold + " sold, " + lost(item) + " lost");
+                stock.gone(item.wine())
+                        + " units are gone, "
+                        + sold
+                        + " sold, "
+                        + lost(item)
+                        + " lost");
     }
 
     private void aCancellationLeavesNothing(SimulatedItem item) {
@@ -552,7 +627,9 @@ final class SaleWorld {
                             .map(QueueEvent::customerId)
                             .toList();
             for (var order : item.orders()) {
-                require(order.status().isEnded() || item.lineOf(order).quantity() == 0, order.id() + " has outlived its cancelled sale");
+                require(
+                        order.status().isEnded() || item.lineOf(order).quantity() == 0,
+                        order.id() + " has outlived its cancelled sale");
                 require(told.contains(order.customerId()), order.customerId() + " was not told");
             }
         }
@@ -563,7 +640,8 @@ final class SaleWorld {
         var notices = sale.notices();
         long mails =
                 notices.stream()
-                        .map(it -> List.of(it.saleId(), it.customerId(), it.ticket(), it.getClass()))
+                        .map(it ->
+                                List.of(it.saleId(), it.customerId(), it.ticket(), it.getClass()))
                         .distinct()
                         .count();
         require(mails == notices.size(), "two mails would be taken for one");
@@ -571,7 +649,10 @@ final class SaleWorld {
             int told =
                     notices.stream()
                             .filter(it -> it.customerId().equals(share.customerId()))
-                            .reduce(0, (before, it) -> quantityAfter(item, before, it), (_, later) -> later);
+                            .reduce(
+                                    0,
+                                    (before, it) -> quantityAfter(item, before, it),
+                                    (_, later) -> later);
             require(
                     item.current().offers().sentAt() == null
                             || share.removed()
@@ -583,7 +664,12 @@ final class SaleWorld {
 
     private static int quantityAfter(SimulatedItem item, int before, QueueEvent notice) {
         return switch (notice) {
-            case QueueEvent.AllocationOffered offer -> offer.shares().stream().filter(it -> it.productId().equals(item.wine())).mapToInt(QueueEvent.OfferedShare::quantity).findAny().orElse(before);
+            case QueueEvent.AllocationOffered offer ->
+                    offer.shares().stream()
+                            .filter(it -> it.productId().equals(item.wine()))
+                            .mapToInt(QueueEvent.OfferedShare::quantity)
+                            .findAny()
+                            .orElse(before);
             // The list of a wine stays as it was when the wine was called off.
             case QueueEvent.AllocationWithdrawn it -> {
                 var calledOff = item.current().cancellation();

@@ -1,6 +1,5 @@
 package com.winemall.simulation;
 
-import java.util.NavigableMap;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
@@ -88,27 +88,43 @@ final class SimulatedBallot implements BallotRecords {
 
     @Override
     public List<BallotLot> waitingLots(SaleId item, int free, int max) {
-        return of(item).filter(it -> it.granted() == 0 && !it.passed() && (it.acceptsFewer() || it.units() <= free)).limit(max).toList();
+        return of(item).filter(it ->
+                        it.granted() == 0
+                                && !it.passed()
+                                && (it.acceptsFewer() || it.units() <= free))
+                .limit(max)
+                .toList();
     }
 
     @Override
     public List<BallotLot> grantedTo(Collection<CustomerId> customers) {
-        return lots.values().stream().filter(it -> it.granted() > 0 && customers.contains(it.customerId())).toList();
+        return lots.values().stream()
+                .filter(it -> it.granted() > 0 && customers.contains(it.customerId()))
+                .toList();
     }
 
     @Override
     public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
-        return of(item).filter(SimulatedBallot::awaitsOrder).toList().reversed().stream().limit(max).toList();
+        return of(item).filter(SimulatedBallot::awaitsOrder).toList().reversed().stream()
+                .limit(max)
+                .toList();
     }
 
     @Override
     public List<CustomerId> winnersWithoutOrder(int max) {
-        return lots.values().stream().filter(SimulatedBallot::awaitsOrder).map(BallotLot::customerId).distinct().limit(max).toList();
+        return lots.values().stream()
+                .filter(SimulatedBallot::awaitsOrder)
+                .map(BallotLot::customerId)
+                .distinct()
+                .limit(max)
+                .toList();
     }
 
     @Override
     public Claims claimsOn(SaleId item) {
-        return new Claims(of(item).filter(it -> it.orderId() != null).mapToInt(unitsInOrder).sum(), of(item).filter(SimulatedBallot::awaitsOrder).mapToInt(BallotLot::granted).sum());
+        return new Claims(
+                of(item).filter(it -> it.orderId() != null).mapToInt(unitsInOrder).sum(),
+                of(item).filter(SimulatedBallot::awaitsOrder).mapToInt(BallotLot::granted).sum());
     }
 
     Stream<BallotLot> of(SaleId item) {

@@ -2,10 +2,13 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LogEntry;
@@ -15,6 +18,7 @@ import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Share;
 import com.winemall.order.sales.core.Wish;
+import com.winemall.simulation.SimulatedService.Following;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,11 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import com.winemall.simulation.SimulatedService.Following;
-import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.LineItem;
 import java.util.stream.Stream;
-import com.winemall.order.sales.core.BallotEntry;
 
 /// The rows of one wine of a [SimulatedSale].
 final class SimulatedItem implements SaleRecords {
@@ -147,9 +147,7 @@ final class SimulatedItem implements SaleRecords {
     @Override
     public OrderCounts orderCounts() {
         long open =
-                withUnits()
-                        .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
-                        .count();
+                withUnits().filter(it -> !it.status().isEnded() && !it.status().hasLeft()).count();
         return new OrderCounts((int) open, 0, List.of());
     }
 
@@ -190,7 +188,9 @@ final class SimulatedItem implements SaleRecords {
     }
 
     Stream<CustomerId> entrants() {
-        return ballot.entries.values().stream().filter(it -> it.units().get(sale.item().position()) > 0).map(BallotEntry::customerId);
+        return ballot.entries.values().stream()
+                .filter(it -> it.units().get(sale.item().position()) > 0)
+                .map(BallotEntry::customerId);
     }
 
     int unitsInOrder(OrderId id) {
@@ -205,7 +205,10 @@ final class SimulatedItem implements SaleRecords {
     }
 
     LineItem lineOf(Order order) {
-        return order.lines().stream().filter(it -> it.productId().equals(wine())).findAny().orElseThrow();
+        return order.lines().stream()
+                .filter(it -> it.productId().equals(wine()))
+                .findAny()
+                .orElseThrow();
     }
 
     Draw.State state(Order order) {
@@ -213,7 +216,9 @@ final class SimulatedItem implements SaleRecords {
     }
 
     List<Order> orders() {
-        return orders.all().stream().filter(it -> it.lines().stream().anyMatch(line -> id().equals(it.itemOf(line)))).toList();
+        return orders.all().stream()
+                .filter(it -> it.lines().stream().anyMatch(line -> id().equals(it.itemOf(line))))
+                .toList();
     }
 
     List<Draw> draws() {

@@ -10,6 +10,7 @@ import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.order.orders.core.Charge;
 import com.winemall.order.orders.core.ClosedDays;
+import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
@@ -49,7 +50,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.test.util.ReflectionTestUtils;
-import com.winemall.order.orders.core.LineItem;
 import org.springframework.util.ReflectionUtils;
 
 /// The tables, timers and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
@@ -438,7 +438,10 @@ final class SimulatedOrders implements SimulatedService {
 
     /// Returns the units with which the order was placed.
     int unitsOrdered(Order order, ProductId wine) {
-        return linesOrdered.get(order.id()).stream().filter(it -> it.productId().equals(wine)).mapToInt(LineItem::quantity).sum();
+        return linesOrdered.get(order.id()).stream()
+                .filter(it -> it.productId().equals(wine))
+                .mapToInt(LineItem::quantity)
+                .sum();
     }
 
     OrderTimes times() {

@@ -10,11 +10,11 @@ import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -41,9 +41,12 @@ final class SimulatedPool implements ReleasePools {
     /// @param wanted units by the id of their item
     Following enter(CustomerId customer, Map<SaleId, Integer> wanted, boolean acceptsFewer) {
         Map<SaleId, Integer> admitted = new TreeMap<>(wanted);
-        admitted.replaceAll((item, units) -> sale.item(item).hasLiveOrder(customer) ? 0 : Math.min(units, free(item)));
+        admitted.replaceAll((item, units) ->
+                sale.item(item).hasLiveOrder(customer) ? 0 : Math.min(units, free(item)));
         admitted.values().removeIf(units -> units <= 0);
-        if (!admitted.isEmpty() && !orders.now().isBefore(opensAt) && (acceptsFewer || admitted.equals(wanted))) {
+        if (!admitted.isEmpty()
+                && !orders.now().isBefore(opensAt)
+                && (acceptsFewer || admitted.equals(wanted))) {
             notStored.putIfAbsent(customer, admitted);
         }
         return Following.nothing();
@@ -64,7 +67,10 @@ final class SimulatedPool implements ReleasePools {
                 // The pool has shrunk meanwhile, so PostgreSQL refuses the admission.
                 return Following.nothing();
             }
-            var lines = units.keySet().stream().map(it -> sale.item(it).current().line(units.get(it))).toList();
+            var lines =
+                    units.keySet().stream()
+                            .map(it -> sale.item(it).current().line(units.get(it)))
+                            .toList();
             return orders.place(
                     Order.ofSale(
                             new OrderId(new UUID(7, ++ids)),

@@ -6,11 +6,18 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.sales.core.Ballot;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotEntryRules;
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.LockedBallot;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LockedShares;
 import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.OfferRules;
+import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
@@ -18,21 +25,14 @@ import com.winemall.order.sales.core.SaleTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.function.Function;
-import com.winemall.order.sales.core.OfferRules;
-import com.winemall.order.sales.core.Refusal;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.winemall.order.sales.core.Ballot;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.BallotEntryRules;
-import com.winemall.order.sales.core.BallotTerms;
-import com.winemall.order.sales.core.LockedBallot;
-import java.util.Objects;
-import java.util.Set;
 
 /// The tables and the timer of one offer, around the real [LockedOffer] and [LockedShare]. They are
 /// in the database of the [SimulatedOrders].
@@ -51,7 +51,8 @@ final class SimulatedSale implements SimulatedService {
 
     private static final int BALLOT_STEPS_PER_TICK = 3;
 
-    final SimulatedBallot ballot = new SimulatedBallot(lot -> item(lot.itemId()).unitsInOrder(lot.orderId()));
+    final SimulatedBallot ballot =
+            new SimulatedBallot(lot -> item(lot.itemId()).unitsInOrder(lot.orderId()));
     final SimulatedPool pool;
 
     private final Network network;
@@ -72,7 +73,8 @@ final class SimulatedSale implements SimulatedService {
         this.network = network;
         this.orders = orders;
         this.stock = stock;
-        this.items = planned.items().stream().map(it -> new SimulatedItem(orders, it, ballot)).toList();
+        this.items =
+                planned.items().stream().map(it -> new SimulatedItem(orders, it, ballot)).toList();
         this.observer = observer;
         this.pool = new SimulatedPool(orders, this);
     }
@@ -103,12 +105,18 @@ final class SimulatedSale implements SimulatedService {
     }
 
     boolean isBallotRunning() {
-        return current().isBallot() && current().deletedAt() == null && ballot.progress().step() != Ballot.Step.DONE;
+        return current().isBallot()
+                && current().deletedAt() == null
+                && ballot.progress().step() != Ballot.Step.DONE;
     }
 
     boolean isBallotDue() {
         return isBallotRunning()
-                && !orders.now().isBefore(Objects.requireNonNullElse(ballot.progress().dueAt(), BallotTerms.of(offer()).listClosesAt()));
+                && !orders.now()
+                        .isBefore(
+                                Objects.requireNonNullElse(
+                                        ballot.progress().dueAt(),
+                                        BallotTerms.of(offer()).listClosesAt()));
     }
 
     /// As `BallotTimer`.
@@ -171,11 +179,18 @@ final class SimulatedSale implements SimulatedService {
         for (var locked : offer.items()) {
             var after = locked.current();
             if (after.status() != locked.stored().status()) {
-                network.tell("item", after.item().position(), locked.stored().status(), "→", after.status());
+                network.tell(
+                        "item",
+                        after.item().position(),
+                        locked.stored().status(),
+                        "→",
+                        after.status());
             }
             item(after.id()).store(after);
             locked.allotment().promise().ifPresent(locked.effects().commands()::add);
-            locked.effects().cancelledOrders().forEach(id -> following.and(orders.change(id, locked.cancelling()::applyTo)));
+            locked.effects()
+                    .cancelledOrders()
+                    .forEach(id -> following.and(orders.change(id, locked.cancelling()::applyTo)));
         }
         return following.and(store(it -> offer.item(it.id()).effects()));
     }

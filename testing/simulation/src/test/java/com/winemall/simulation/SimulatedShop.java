@@ -27,6 +27,7 @@ import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
@@ -44,14 +45,13 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import com.winemall.order.sales.core.Offer;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The shop in which a [History] takes place. It has the same simulated services as a [World], but
@@ -179,7 +179,14 @@ final class SimulatedShop {
         List<Sale> items = new ArrayList<>();
         for (var plan : plans) {
             var id = new SaleId(new UUID(5, ++ids));
-            items.add(Sale.planned(id, new Sale.Item(offerId, items.size()), kind, plan, Leftover.FOR_SALE, now()));
+            items.add(
+                    Sale.planned(
+                            id,
+                            new Sale.Item(offerId, items.size()),
+                            kind,
+                            plan,
+                            Leftover.FOR_SALE,
+                            now()));
         }
         var sale = new SimulatedSale(network, orders, stock, new Offer(items), () -> {});
         sales.put(kind, sale);

@@ -23,12 +23,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.
@@ -111,7 +111,8 @@ class RealPageIT {
         assertHeading(page, "Paid. We are preparing your order");
 
         var bench = shapes(RecordedVisit.of(SHOP, sale, generated, "WITH_TOKEN"));
-        assertThat(untilPaying(bench)).containsExactlyInAnyOrderElementsOf(untilPaying(shapes(sent)));
+        assertThat(untilPaying(bench))
+                .containsExactlyInAnyOrderElementsOf(untilPaying(shapes(sent)));
     }
 
     @Test
@@ -141,7 +142,13 @@ class RealPageIT {
     void a_customer_who_logs_in_and_claims_a_coupon(Page page) throws Exception {
         var name = "Real " + UUID.randomUUID();
         var sale =
-                new Sale(Sale.Kind.COUPONS, offers.campaign(name, 2), name, List.of(), 2, Instant.now());
+                new Sale(
+                        Sale.Kind.COUPONS,
+                        offers.campaign(name, 2),
+                        name,
+                        List.of(),
+                        2,
+                        Instant.now());
         page.navigate(SHOP + "/login?then=/coupons");
         page.getByLabel("Email address").fill(real.email());
         page.getByLabel("Password").fill(real.password());
@@ -162,7 +169,8 @@ class RealPageIT {
         return new Sale(
                 Sale.Kind.RELEASE,
                 offers.event("Real", wine, bottles),
-"", List.of(wine),
+                "",
+                List.of(wine),
                 bottles,
                 Instant.now());
     }

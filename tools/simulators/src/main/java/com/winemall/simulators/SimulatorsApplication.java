@@ -1,5 +1,6 @@
 package com.winemall.simulators;
 
+import com.winemall.simulators.beacon.BeaconSimulator;
 import com.winemall.simulators.factory.FactorySimulator;
 import com.winemall.simulators.payments.PaymentsSimulator;
 import com.winemall.simulators.ses.SesSimulator;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.DefaultApplicationArguments;
-import com.winemall.simulators.beacon.BeaconSimulator;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /// Runs the simulators that are given a port, in one process: `--mailbox-port=8025

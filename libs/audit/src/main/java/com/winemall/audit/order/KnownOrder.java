@@ -5,11 +5,11 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import java.util.List;
 import com.winemall.contracts.SaleId;
-import java.util.Map;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

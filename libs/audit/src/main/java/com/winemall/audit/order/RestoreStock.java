@@ -7,8 +7,8 @@ import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.SaleId;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.Set;
+import java.util.UUID;
 
 /// Makes the stock agree with a paid order, after one of the two has lost a transaction.
 ///

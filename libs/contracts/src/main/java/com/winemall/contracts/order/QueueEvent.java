@@ -1,5 +1,6 @@
 package com.winemall.contracts.order;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
@@ -8,7 +9,6 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /// An event of a customer's place in the queue of a sale event, or on the list of an allocation.

@@ -24,7 +24,12 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
     @WireName("EarmarkStock")
     record EarmarkStock(
-            CommandId commandId, SaleId saleId, int version, ProductId productId, int quantity, @Nullable SaleId offerId)
+            CommandId commandId,
+            SaleId saleId,
+            int version,
+            ProductId productId,
+            int quantity,
+            @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
     /// Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has

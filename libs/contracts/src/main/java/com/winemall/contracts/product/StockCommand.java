@@ -4,6 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -11,7 +12,6 @@ import com.winemall.contracts.WireName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
 
 /// A command of the saga about an order's stock. Each contains the lines, because it may arrive

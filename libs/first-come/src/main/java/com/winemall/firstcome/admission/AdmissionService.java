@@ -27,13 +27,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An
 /// admission or a lot is returned only after PostgreSQL has stored it.
@@ -276,8 +276,7 @@ public class AdmissionService {
     private AdmissionResult result(ScriptReply reply, UUID person, Map<String, String> refusals) {
         return switch (reply.text(0)) {
             case "ADMITTED", "JOINED" -> placed(reply, person, refusals);
-            case "ADMITTED_EARLY" ->
-                    admitted(reply, person, false);
+            case "ADMITTED_EARLY" -> admitted(reply, person, false);
             case "JOINED_EARLY" -> new AdmissionResult.Waiting(reply.positions(1), false);
             case "WAITING" -> new AdmissionResult.Waiting(reply.positions(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
@@ -312,21 +311,30 @@ public class AdmissionService {
             }
         }
         // The admitted lines come first, and are refused together.
-        var refusal = refusals.get(refusals.containsKey(entry.id()) ? entry.id() : entry.changes().getFirst().id());
+        var refusal =
+                refusals.get(
+                        refusals.containsKey(entry.id())
+                                ? entry.id()
+                                : entry.changes().getFirst().id());
         if (refusal != null) {
             return new AdmissionResult.Refused(refusal);
         }
-        return lines.isEmpty() ? new AdmissionResult.Waiting(positions, false) : new AdmissionResult.Admitted(lines, positions, false);
+        return lines.isEmpty()
+                ? new AdmissionResult.Waiting(positions, false)
+                : new AdmissionResult.Admitted(lines, positions, false);
     }
 
-    private static AdmissionResult.Admitted admitted(ScriptReply reply, UUID person, boolean again) {
+    private static AdmissionResult.Admitted admitted(
+            ScriptReply reply, UUID person, boolean again) {
         return new AdmissionResult.Admitted(reply.admissions(2, person), reply.positions(1), again);
     }
 
     /// Reads all lines that were admitted with this one. A restored database may lack them.
     private AdmissionStatus whole(Admission line, Map<Integer, Long> positions) {
         var lines = admissions.ofReference(line.reference());
-        return lines.isEmpty() || lines.getFirst().number() == null ? new AdmissionResult.NotReady() : new AdmissionResult.Admitted(lines, positions, true);
+        return lines.isEmpty() || lines.getFirst().number() == null
+                ? new AdmissionResult.NotReady()
+                : new AdmissionResult.Admitted(lines, positions, true);
     }
 
     private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus otherwise) {

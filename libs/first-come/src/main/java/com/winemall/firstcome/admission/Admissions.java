@@ -2,6 +2,7 @@ package com.winemall.firstcome.admission;
 
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.starter.commit.AfterCommit;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import com.winemall.firstcome.pool.ItemKey;
 import java.util.UUID;
 
 /// Records that the units of admissions were sold or given back. The pool's owner calls these
@@ -91,7 +91,10 @@ public class Admissions {
         pools.lock(poolIds);
         Map<ItemKey, Long> units = new HashMap<>();
         for (var end : admissions.end(references, from, to, code, clock.instant())) {
-            units.merge(new ItemKey(end.poolId(), end.item()), (long) end.quantity() - end.givenBack(), Long::sum);
+            units.merge(
+                    new ItemKey(end.poolId(), end.item()),
+                    (long) end.quantity() - end.givenBack(),
+                    Long::sum);
         }
         units.forEach((item, ended) -> {
             if (to == AdmissionState.RELEASED) {

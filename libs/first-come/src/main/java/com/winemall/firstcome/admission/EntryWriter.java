@@ -5,8 +5,10 @@ import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Entry;
 import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
@@ -31,14 +33,12 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.TransientDataAccessException;
-import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.PoolState;
-import java.util.stream.Stream;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Stores the entries of many requests in PostgreSQL with one commit.
@@ -174,9 +174,7 @@ public class EntryWriter implements CommitOwner {
         entries.forEach(batch::decide);
         batch.store();
         AfterCommit.run(() -> acknowledge(entries, batch.refusals));
-        return requests.stream()
-                .map(batch::refusalsOf)
-                .toList();
+        return requests.stream().map(batch::refusalsOf).toList();
     }
 
     /// Removes the stored entries from their streams in Redis. If this fails, an instance takes
@@ -234,8 +232,11 @@ public class EntryWriter implements CommitOwner {
         Map<String, String> refusalsOf(List<Entry> entries) {
             Map<String, String> byId = new HashMap<>();
             entries.stream()
-                    .flatMap(entry -> Stream.<Entry>concat(Stream.of(entry), entry.changes().stream()))
-                    .forEach(it -> Optional.ofNullable(refusals.get(it)).ifPresent(reason -> byId.put(it.id(), reason)));
+                    .flatMap(entry ->
+                            Stream.<Entry>concat(Stream.of(entry), entry.changes().stream()))
+                    .forEach(it ->
+                            Optional.ofNullable(refusals.get(it))
+                                    .ifPresent(reason -> byId.put(it.id(), reason)));
             return byId;
         }
 
@@ -251,10 +252,11 @@ public class EntryWriter implements CommitOwner {
                 changedLots.add(lot);
             }
             // The lines of one admission are refused together.
-            var refusal = entry.changes().stream()
-                    .filter(it -> it.change() == Entry.Change.ADMITTED)
-                    .flatMap(it -> whyNot(it.admission(), pool).stream())
-                    .findFirst();
+            var refusal =
+                    entry.changes().stream()
+                            .filter(it -> it.change() == Entry.Change.ADMITTED)
+                            .flatMap(it -> whyNot(it.admission(), pool).stream())
+                            .findFirst();
             for (var decision : entry.changes()) {
                 switch (decision.change()) {
                     case ADMITTED -> admit(decision, refusal.orElse(null));
@@ -297,7 +299,10 @@ public class EntryWriter implements CommitOwner {
             if (row(ticket) != null) {
                 return;
             }
-            if (pool.isOver() || pool.item(admission.item()).filter(it -> it.state() == PoolState.SETTLED).isPresent()) {
+            if (pool.isOver()
+                    || pool.item(admission.item())
+                            .filter(it -> it.state() == PoolState.SETTLED)
+                            .isPresent()) {
                 change(admission, AdmissionState.LEFT, UNSERVED);
             } else if (live.containsKey(Person.of(admission))) {
                 refusals.put(entry, "ALREADY_IN");
@@ -391,7 +396,11 @@ public class EntryWriter implements CommitOwner {
         private QueuePosition position(Admission admission) {
             long position = Objects.requireNonNull(positions.get(Ticket.of(admission)));
             return new QueuePosition(
-                    admission.poolId(), admission.item(), admission.person(), admission.ticket(), position);
+                    admission.poolId(),
+                    admission.item(),
+                    admission.person(),
+                    admission.ticket(),
+                    position);
         }
 
         private static <T> void notifyOwner(List<T> people, Consumer<List<T>> method) {

@@ -1,10 +1,10 @@
 package com.winemall.firstcome.pool;
 
 import java.time.Instant;
-import java.util.UUID;
-import java.util.List;
-import java.util.LinkedHashMap;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,9 @@ public record Admission(
     /// Groups the admissions that were given together, and keeps their order.
     public static Collection<List<Admission>> byReference(List<Admission> admissions) {
         return admissions.stream()
-                .collect(Collectors.groupingBy(Admission::reference, LinkedHashMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(
+                                Admission::reference, LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
 

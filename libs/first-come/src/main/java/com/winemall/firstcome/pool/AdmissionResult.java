@@ -1,9 +1,9 @@
 package com.winemall.firstcome.pool;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Collections;
-import java.time.Duration;
 
 /// The answer to a request for units. Sales respond differently to nearly every case. Coupon
 /// campaigns have no waiting room and no quantity, so some of the cases cannot occur for them.
@@ -30,7 +30,8 @@ public sealed interface AdmissionResult {
     /// The person is in the queue of at least one item.
     ///
     /// @param positions from 1, by the item
-    record Waiting(Map<Integer, Long> positions, boolean again) implements AdmissionResult, AdmissionStatus {
+    record Waiting(Map<Integer, Long> positions, boolean again)
+            implements AdmissionResult, AdmissionStatus {
 
         /// A position in the queue of the first item.
         public Waiting(long position, boolean again) {

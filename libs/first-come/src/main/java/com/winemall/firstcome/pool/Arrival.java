@@ -2,8 +2,8 @@ package com.winemall.firstcome.pool;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A request to enter a pool.
@@ -31,9 +31,26 @@ public record Arrival(
         Duration lotteryWindow) {
 
     /// An arrival at a pool with one item.
-    public Arrival(UUID person, UUID reference, @Nullable String request, int quantity, boolean acceptsFewer,
-            @Nullable String ticket, @Nullable Wave wave, @Nullable Instant at, Duration lotteryWindow) {
-        this(person, reference, request, List.of(new Line(0, quantity, 1, wave)), 0, acceptsFewer, ticket, at, lotteryWindow);
+    public Arrival(
+            UUID person,
+            UUID reference,
+            @Nullable String request,
+            int quantity,
+            boolean acceptsFewer,
+            @Nullable String ticket,
+            @Nullable Wave wave,
+            @Nullable Instant at,
+            Duration lotteryWindow) {
+        this(
+                person,
+                reference,
+                request,
+                List.of(new Line(0, quantity, 1, wave)),
+                0,
+                acceptsFewer,
+                ticket,
+                at,
+                lotteryWindow);
     }
 
     /// An arrival for all units or none at this moment, at a pool with the shortest lottery.

@@ -2,9 +2,9 @@ package com.winemall.firstcome.pool;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.UUID;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A person's part in the [Lottery] of one opening.

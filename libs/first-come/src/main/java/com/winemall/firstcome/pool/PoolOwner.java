@@ -44,9 +44,9 @@ public interface PoolOwner {
     /// @param at when they had these positions; they may have been admitted since
     void moved(List<QueuePosition> head, Instant at);
 
-    /// Called before the pool is locked to settle items, perhaps more than once. If the owner changes
-    /// pools elsewhere while it holds a lock of its own, it must take that lock here. The two locks
-    /// are then always taken in the same order, which avoids deadlocks.
+    /// Called before the pool is locked to settle items, perhaps more than once. If the owner
+    /// changes pools elsewhere while it holds a lock of its own, it must take that lock here. The
+    /// two locks are then always taken in the same order, which avoids deadlocks.
     default void settling(UUID poolId) {}
 
     /// An item is closed, alone or with its pool, and all its admissions are stored.

@@ -1,9 +1,9 @@
 package com.winemall.firstcome.pool;
 
 import java.time.Instant;
-import java.util.UUID;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A row of `pool`.
@@ -30,7 +30,10 @@ public record PoolRow(
 
     /// Returns the units of an item to which admissions can still be stored.
     public long free(int position) {
-        return item(position).filter(it -> it.state() != PoolState.SETTLED).map(ItemRow::free).orElse(0L);
+        return item(position)
+                .filter(it -> it.state() != PoolState.SETTLED)
+                .map(ItemRow::free)
+                .orElse(0L);
     }
 
     public boolean isOver() {

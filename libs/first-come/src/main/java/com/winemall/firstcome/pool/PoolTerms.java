@@ -26,7 +26,14 @@ public record PoolTerms(
         @Nullable Instant closesAt) {
 
     /// A pool with one item, which has the pool's id.
-    public PoolTerms(UUID poolId, long quantity, int perPerson, boolean hasQueue, int rate, Instant opensAt, @Nullable Instant closesAt) {
+    public PoolTerms(
+            UUID poolId,
+            long quantity,
+            int perPerson,
+            boolean hasQueue,
+            int rate,
+            Instant opensAt,
+            @Nullable Instant closesAt) {
         this(poolId, poolId, 0, quantity, perPerson, hasQueue, rate, opensAt, closesAt);
     }
 }

@@ -10,19 +10,19 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.LastGiven;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import com.winemall.firstcome.pool.ItemKey;
-import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -151,7 +151,8 @@ public class JdbcAdmissions {
     public Map<ItemKey, Long> reduce(Map<UUID, Map<UUID, Integer>> kept) {
         record Line(UUID reference, UUID itemId, int units) {}
         List<Line> lines = new ArrayList<>();
-        kept.forEach((reference, items) -> items.forEach((itemId, left) -> lines.add(new Line(reference, itemId, left))));
+        kept.forEach((reference, items) ->
+                items.forEach((itemId, left) -> lines.add(new Line(reference, itemId, left))));
         Map<ItemKey, Long> units = new HashMap<>();
         jdbc.sql(
                         """
@@ -172,8 +173,7 @@ public class JdbcAdmissions {
                 .param("items", texts(lines, Line::itemId))
                 .param("kept", ints(lines, Line::units))
                 .query(row -> {
-                    units.merge(
-                            readItem(row), row.getLong("units"), Long::sum);
+                    units.merge(readItem(row), row.getLong("units"), Long::sum);
                 });
         return units;
     }

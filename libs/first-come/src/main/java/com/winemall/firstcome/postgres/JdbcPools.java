@@ -6,6 +6,8 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
@@ -13,6 +15,7 @@ import com.winemall.firstcome.pool.SecondCount;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +23,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.ItemRow;
-import java.util.ArrayList;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The tables `pool`, `pool_item`, `pool_second` and `pool_total`.
@@ -49,18 +49,19 @@ public class JdbcPools {
                 .param("closesAt", utc(terms.closesAt()))
                 .update();
         lock(List.of(terms.poolId()));
-        int added = jdbc.sql(
-                        """
-                        insert into pool_item (item_id, pool_id, item, quantity, per_person)
-                        values (:itemId, :id, :item, :quantity, :perPerson)
-                        on conflict (item_id) do nothing
-                        """)
-                .param("itemId", terms.itemId())
-                .param("id", terms.poolId())
-                .param("item", terms.item())
-                .param("quantity", terms.quantity())
-                .param("perPerson", terms.perPerson())
-                .update();
+        int added =
+                jdbc.sql(
+                                """
+                                insert into pool_item (item_id, pool_id, item, quantity, per_person)
+                                values (:itemId, :id, :item, :quantity, :perPerson)
+                                on conflict (item_id) do nothing
+                                """)
+                        .param("itemId", terms.itemId())
+                        .param("id", terms.poolId())
+                        .param("item", terms.item())
+                        .param("quantity", terms.quantity())
+                        .param("perPerson", terms.perPerson())
+                        .update();
         if (added == 1) {
             // An item that comes too late admits no person, but its owner waits for it to settle.
             changeState(terms.poolId(), List.of(PoolState.SETTLED), PoolState.CLOSED, null);
@@ -73,7 +74,9 @@ public class JdbcPools {
 
     /// Returns the pools that have these items.
     public List<PoolRow> ofItems(Collection<UUID> itemIds) {
-        return select("pool_id in (select pool_id from pool_item where item_id = any(:ids::uuid[]))", itemIds);
+        return select(
+                "pool_id in (select pool_id from pool_item where item_id = any(:ids::uuid[]))",
+                itemIds);
     }
 
     public Optional<PoolRow> ofItem(UUID itemId) {
@@ -83,10 +86,12 @@ public class JdbcPools {
     /// Locks pools in the order of their ids. They are read by a second statement, because one that
     /// has waited for a lock would see the items as they were before.
     public Map<UUID, PoolRow> lock(Collection<UUID> poolIds) {
-        var locked = jdbc.sql("select pool_id from pool where pool_id = any(:ids::uuid[]) order by pool_id for update")
-                .param("ids", texts(poolIds, id -> id))
-                .query((row, _) -> row.getObject("pool_id", UUID.class))
-                .list();
+        var locked =
+                jdbc.sql(
+                                "select pool_id from pool where pool_id = any(:ids::uuid[]) order by pool_id for update")
+                        .param("ids", texts(poolIds, id -> id))
+                        .query((row, _) -> row.getObject("pool_id", UUID.class))
+                        .list();
         return select("pool_id = any(:ids::uuid[])", locked).stream()
                 .collect(Collectors.toMap(PoolRow::poolId, pool -> pool));
     }
@@ -107,7 +112,8 @@ public class JdbcPools {
                         from pool join pool_item using (pool_id)
                         where %s
                         order by pool_id, item
-                        """.formatted(condition))
+                        """
+                                .formatted(condition))
                 .param("ids", texts(ids, id -> id))
                 .query(row -> {
                     items.add(readItem(row));
@@ -306,8 +312,13 @@ public class JdbcPools {
     }
 
     private static ItemRow readItem(ResultSet row) throws SQLException {
-        return new ItemRow(row.getObject("item_id", UUID.class), row.getInt("item"), row.getLong("quantity"),
-                row.getLong("taken"), row.getInt("per_person"), PoolState.valueOf(row.getString("item_state")));
+        return new ItemRow(
+                row.getObject("item_id", UUID.class),
+                row.getInt("item"),
+                row.getLong("quantity"),
+                row.getLong("taken"),
+                row.getInt("per_person"),
+                PoolState.valueOf(row.getString("item_state")));
     }
 
     private static PoolRow read(ResultSet row, List<ItemRow> items) throws SQLException {

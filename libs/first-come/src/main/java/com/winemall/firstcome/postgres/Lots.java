@@ -13,8 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The table `lot`.
@@ -69,7 +69,14 @@ public class Lots {
                 .param("people", texts(changes, it -> it.lot().person()))
                 .param("draws", texts(changes, it -> it.lot().drawAt()))
                 .param("hashes", texts(changes, it -> it.lot().hash()))
-                .param("items", texts(changes, it -> it.lot().units().keySet().stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"))))
+                .param(
+                        "items",
+                        texts(
+                                changes,
+                                it ->
+                                        it.lot().units().keySet().stream()
+                                                .map(String::valueOf)
+                                                .collect(Collectors.joining(",", "{", "}"))))
                 .param("references", texts(changes, it -> it.lot().reference()))
                 .param("states", texts(changes, it -> it.lot().state()))
                 .param("arrivals", texts(changes, it -> it.lot().arrival()))

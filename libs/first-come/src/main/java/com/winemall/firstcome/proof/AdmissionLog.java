@@ -12,10 +12,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The admissions or the lots of a pool in order, as lines of JSON. Each line contains the SHA-256

@@ -17,11 +17,11 @@ import com.winemall.starter.secret.SecretSetting;
 import com.winemall.tokens.Es256;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.List;
-import java.time.Instant;
 import org.springframework.core.env.Environment;
 
 /// Signed receipts (JWS, ES256) with which a customer can prove their place or their lot in the
@@ -102,7 +102,8 @@ public class AdmissionReceipts {
     /// Returns the receipt of a lot in a ballot, which is drawn without a pool.
     ///
     /// @param units for each item
-    public String ballotReceipt(UUID ballot, UUID person, Instant drawAt, List<Integer> units, boolean acceptsFewer) {
+    public String ballotReceipt(
+            UUID ballot, UUID person, Instant drawAt, List<Integer> units, boolean acceptsFewer) {
         return lots.sign(
                 new JWTClaimsSet.Builder()
                         .subject(person.toString())

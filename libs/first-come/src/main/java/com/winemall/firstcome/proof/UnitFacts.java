@@ -1,13 +1,13 @@
 package com.winemall.firstcome.proof;
 
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.Lot;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Collections;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import com.winemall.firstcome.pool.Lot;
 
 /// The fields in which receipts and logs state units: their sum as `units`, and as `items` the
 /// units by position, up to the last item that has any. `items` is left out if that is the first.
@@ -32,7 +32,11 @@ final class UnitFacts {
         facts.put("units", units.values().stream().mapToInt(Integer::intValue).sum());
         int last = Collections.max(units.keySet());
         if (last > 0) {
-            facts.put("items", IntStream.rangeClosed(0, last).mapToObj(it -> units.getOrDefault(it, 0)).toList());
+            facts.put(
+                    "items",
+                    IntStream.rangeClosed(0, last)
+                            .mapToObj(it -> units.getOrDefault(it, 0))
+                            .toList());
         }
         return facts;
     }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +42,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
-import java.util.LinkedHashSet;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /// Runs the Lua scripts. Each script is one atomic decision about one pool.
@@ -95,7 +95,10 @@ public class PoolScripts {
             arguments.add(TimeUnit.MICROSECONDS.convert(arrival.lotteryWindow()));
             var wave = arrival.lines().getFirst().wave();
             arguments.add(wave == null ? "" : ScriptReply.micros(wave.opensAt()));
-            arguments.add(arrival.lines().stream().map(PoolScripts::json).collect(Collectors.joining(",", "[", "]")));
+            arguments.add(
+                    arrival.lines().stream()
+                            .map(PoolScripts::json)
+                            .collect(Collectors.joining(",", "[", "]")));
         }
         var reply = run(Script.ENTER, poolId, arguments.toArray());
         return new Entered(reply.entries(0), reply.replies(1));
@@ -118,12 +121,21 @@ public class PoolScripts {
     }
 
     private static String json(Arrival.Line line) {
-        var units = "{\"item\":" + line.item() + ",\"quantity\":" + line.quantity() + ",\"size\":" + line.size();
+        var units =
+                "{\"item\":"
+                        + line.item()
+                        + ",\"quantity\":"
+                        + line.quantity()
+                        + ",\"size\":"
+                        + line.size();
         var wave = line.wave();
         if (wave == null) {
             return units + "}";
         }
-        var kept = wave.kept().stream().map(it -> ScriptReply.micros(it.until()) + ":" + it.units()).collect(Collectors.joining(" "));
+        var kept =
+                wave.kept().stream()
+                        .map(it -> ScriptReply.micros(it.until()) + ":" + it.units())
+                        .collect(Collectors.joining(" "));
         return units + ",\"per_person\":" + wave.perPerson() + ",\"kept\":\"" + kept + "\"}";
     }
 
@@ -154,7 +166,13 @@ public class PoolScripts {
             for (var changed : entry.changes()) {
                 var admission = changed.admission();
                 boolean isRefused = changed.units() > 0 && refused.contains(changed);
-                arguments.addAll(List.of(isRefused ? "" : admission.person(), admission.item(), admission.ticket(), changed.units(), entry.id()));
+                arguments.addAll(
+                        List.of(
+                                isRefused ? "" : admission.person(),
+                                admission.item(),
+                                admission.ticket(),
+                                changed.units(),
+                                entry.id()));
             }
         }
         run(Script.STORED, poolId, arguments.toArray());
@@ -184,7 +202,11 @@ public class PoolScripts {
 
     /// Sets the state, the end and the items of the pool.
     public ScriptReply update(PoolRow pool) {
-        return runWithItems(Script.UPDATE, pool, pool.epoch(), pool.redisState(),
+        return runWithItems(
+                Script.UPDATE,
+                pool,
+                pool.epoch(),
+                pool.redisState(),
                 microsOrEmpty(pool.closesAt()),
                 writer,
                 CHUNK);
@@ -203,7 +225,13 @@ public class PoolScripts {
             return List.of();
         }
         return reply.replies(0).stream()
-                .map(it -> new QueuePosition(poolId, (int) it.number(1), UUID.fromString(it.text(0)), it.number(2), it.number(3)))
+                .map(it ->
+                        new QueuePosition(
+                                poolId,
+                                (int) it.number(1),
+                                UUID.fromString(it.text(0)),
+                                it.number(2),
+                                it.number(3)))
                 .toList();
     }
 
@@ -353,7 +381,12 @@ public class PoolScripts {
     private ScriptReply runWithItems(Script script, PoolRow pool, Object... first) {
         List<Object> arguments = new ArrayList<>(List.of(first));
         for (var item : pool.items()) {
-            arguments.addAll(List.of(item.position(), item.quantity(), item.perPerson(), item.isOver() ? 0 : 1));
+            arguments.addAll(
+                    List.of(
+                            item.position(),
+                            item.quantity(),
+                            item.perPerson(),
+                            item.isOver() ? 0 : 1));
         }
         return run(script, pool.poolId(), arguments.toArray());
     }

@@ -1,9 +1,9 @@
 package com.winemall.firstcome.redis;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.time.Duration;
 
 /// The state of a pool in Redis at one moment, as `read.lua` returns it.
 ///
@@ -37,7 +37,8 @@ public record RedisPool(
         return new RedisPool(
                 reply.text(0),
                 (int) reply.number(1),
-                reply.replies(2).stream().collect(Collectors.toMap(it -> (int) it.number(0), Item::of)),
+                reply.replies(2).stream()
+                        .collect(Collectors.toMap(it -> (int) it.number(0), Item::of)),
                 reply.number(3),
                 reply.number(4) == 1,
                 Duration.of(reply.number(5), ChronoUnit.MICROS),
@@ -57,12 +58,28 @@ public record RedisPool(
     }
 
     /// @param unwritten admitted units that PostgreSQL has not stored yet
-    public record Item(boolean isOpen, long waiting, long quantity, long free, long held, long sold, long withdrawn, long unwritten) {
+    public record Item(
+            boolean isOpen,
+            long waiting,
+            long quantity,
+            long free,
+            long held,
+            long sold,
+            long withdrawn,
+            long unwritten) {
 
         private static final Item NONE = new Item(false, 0, 0, 0, 0, 0, 0, 0);
 
         private static Item of(ScriptReply reply) {
-            return new Item(reply.number(1) == 1, reply.number(2), reply.number(3), reply.number(4), reply.number(5), reply.number(6), reply.number(7), reply.number(8));
+            return new Item(
+                    reply.number(1) == 1,
+                    reply.number(2),
+                    reply.number(3),
+                    reply.number(4),
+                    reply.number(5),
+                    reply.number(6),
+                    reply.number(7),
+                    reply.number(8));
         }
     }
 }

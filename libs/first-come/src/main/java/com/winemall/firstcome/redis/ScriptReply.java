@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The reply of a script.
@@ -139,7 +139,14 @@ public record ScriptReply(UUID poolId, List<?> items) {
 
     private Entry.Changed change(String id, int epoch, UUID person, String text) {
         var parts = text.split("\\|", CHANGE_PARTS);
-        return new Entry.Changed(poolId, id, epoch, Entry.Change.valueOf(parts[0]), unpack(parts[3], person), Long.parseLong(parts[1]), parts[2].equals("1"));
+        return new Entry.Changed(
+                poolId,
+                id,
+                epoch,
+                Entry.Change.valueOf(parts[0]),
+                unpack(parts[3], person),
+                Long.parseLong(parts[1]),
+                parts[2].equals("1"));
     }
 
     private static String field(Map<String, String> fields, String name) {

@@ -24,8 +24,8 @@ import org.springframework.dao.DataAccessException;
 /// of a crashed instance are taken over. If a pool differs for longer than that, it is compared
 /// once more while its row is locked, and paused if it still differs.
 ///
-/// Usually Redis is compared with the rows in `pool_item`, which needs no query. A full audit also counts
-/// the rows in `place`; a coupon campaign may have a million.
+/// Usually Redis is compared with the rows in `pool_item`, which needs no query. A full audit also
+/// counts the rows in `place`; a coupon campaign may have a million.
 public class ConsistencyMonitor {
 
     private static final Logger log = LoggerFactory.getLogger(ConsistencyMonitor.class);

@@ -5,6 +5,7 @@ import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.redis.PoolScripts;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
-import com.winemall.firstcome.pool.PoolState;
 import org.slf4j.LoggerFactory;
 
 /// Recovers the admissions that PostgreSQL has confirmed and then lost, from their copies in Redis.
@@ -84,9 +84,15 @@ public class LostAdmissions {
             boolean isInAgain = lines.stream().anyMatch(this::isInAgain);
             var first = lines.getFirst();
             if (first.number() == null) {
-                boolean hasQueue = pool.item(first.item()).filter(it -> it.state() != PoolState.SETTLED).isPresent();
+                boolean hasQueue =
+                        pool.item(first.item())
+                                .filter(it -> it.state() != PoolState.SETTLED)
+                                .isPresent();
                 save(first, hasQueue && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
-            } else if (owner.admitsAgainAfterLoss() && !isInAgain && fit(lines) && owner.admitted(lines).isEmpty()) {
+            } else if (owner.admitsAgainAfterLoss()
+                    && !isInAgain
+                    && fit(lines)
+                    && owner.admitted(lines).isEmpty()) {
                 for (var line : lines) {
                     save(line, AdmissionState.ADMITTED);
                     pools.take(line.itemKey(), line.quantity());
@@ -110,8 +116,11 @@ public class LostAdmissions {
     }
 
     private boolean isInAgain(Admission lost) {
-        return admissions.ofPerson(lost.poolId(), lost.person(), lost.item())
-                .filter(it -> it.state() != AdmissionState.SOLD && it.admission().ticket() != lost.ticket())
+        return admissions
+                .ofPerson(lost.poolId(), lost.person(), lost.item())
+                .filter(it ->
+                        it.state() != AdmissionState.SOLD
+                                && it.admission().ticket() != lost.ticket())
                 .isPresent();
     }
 

@@ -1,8 +1,8 @@
 package com.winemall.firstcome.upkeep;
 
+import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.redis.RedisPool;
-import com.winemall.firstcome.pool.ItemRow;
 import java.util.UUID;
 
 /// The counts of one item of a pool in Redis and in PostgreSQL.

@@ -1,5 +1,7 @@
 package com.winemall.firstcome.upkeep;
 
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
@@ -7,13 +9,11 @@ import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.RedisPool;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.ItemKey;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -46,13 +46,20 @@ public class PoolAudits {
     /// @return empty if no pool has this item
     /// @throws org.springframework.dao.DataAccessException if Redis or PostgreSQL does not answer
     public Optional<PoolAudit> audit(UUID itemId) {
-        return pools.ofItem(itemId).flatMap(found -> whileUnchanged(
-                found.poolId(),
-                pool -> {
-                    var sums = admissions.sums(List.of(pool.poolId()));
-                    return inRedis -> audit(pool, pool.item(itemId).orElseThrow(), sums, inRedis);
-                },
-                PoolAudit::drift));
+        return pools.ofItem(itemId)
+                .flatMap(found ->
+                        whileUnchanged(
+                                found.poolId(),
+                                pool -> {
+                                    var sums = admissions.sums(List.of(pool.poolId()));
+                                    return inRedis ->
+                                            audit(
+                                                    pool,
+                                                    pool.item(itemId).orElseThrow(),
+                                                    sums,
+                                                    inRedis);
+                                },
+                                PoolAudit::drift));
     }
 
     /// Counts all admissions of the pool, and adds up the drift of its items.
@@ -61,7 +68,8 @@ public class PoolAudits {
                         poolId,
                         pool -> {
                             var sums = admissions.sums(List.of(poolId));
-                            return inRedis -> sum(pool, item -> audit(pool, item, sums, inRedis).drift());
+                            return inRedis ->
+                                    sum(pool, item -> audit(pool, item, sums, inRedis).drift());
                         },
                         drift -> drift)
                 .orElse(0L);
@@ -76,14 +84,30 @@ public class PoolAudits {
         });
     }
 
-    /// Compares Redis only with the rows in `pool_item`, which is fast. Does not compare the queue, or
-    /// the rows with their admissions.
+    /// Compares Redis only with the rows in `pool_item`, which is fast. Does not compare the queue,
+    /// or the rows with their admissions.
     public long driftFromRow(UUID poolId) {
         return whileUnchanged(
                         poolId,
                         pool -> {
-                            var unsynced = pool.items().stream().collect(Collectors.toMap(ItemRow::position, it -> admissions.unsyncedUnits(poolId, it.position())));
-                            return inRedis -> sum(pool, it -> driftFromRow(it, unsynced.getOrDefault(it.position(), 0L), inRedis.item(it.position())));
+                            var unsynced =
+                                    pool.items().stream()
+                                            .collect(
+                                                    Collectors.toMap(
+                                                            ItemRow::position,
+                                                            it ->
+                                                                    admissions.unsyncedUnits(
+                                                                            poolId,
+                                                                            it.position())));
+                            return inRedis ->
+                                    sum(
+                                            pool,
+                                            it ->
+                                                    driftFromRow(
+                                                            it,
+                                                            unsynced.getOrDefault(
+                                                                    it.position(), 0L),
+                                                            inRedis.item(it.position())));
                         },
                         drift -> drift)
                 .orElse(0L);
@@ -137,8 +161,11 @@ public class PoolAudits {
         return best;
     }
 
-    private static PoolAudit audit(PoolRow pool, ItemRow item, Map<ItemKey, JdbcAdmissions.Sums> all, RedisPool inRedis) {
-        var sums = all.getOrDefault(new ItemKey(pool.poolId(), item.position()), JdbcAdmissions.Sums.NONE);
+    private static PoolAudit audit(
+            PoolRow pool, ItemRow item, Map<ItemKey, JdbcAdmissions.Sums> all, RedisPool inRedis) {
+        var sums =
+                all.getOrDefault(
+                        new ItemKey(pool.poolId(), item.position()), JdbcAdmissions.Sums.NONE);
         var copy = inRedis.item(item.position());
         var database = PoolAudit.Side.of(item, pool.epoch(), sums);
         // A settled pool is not rebuilt, so its copy may be missing or behind after a failover.

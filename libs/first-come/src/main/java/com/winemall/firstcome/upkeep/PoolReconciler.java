@@ -3,6 +3,7 @@ package com.winemall.firstcome.upkeep;
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.admission.Statistics;
 import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.LastGiven;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
@@ -21,10 +22,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import com.winemall.firstcome.pool.ItemRow;
-import java.util.function.Predicate;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Brings Redis to the state of PostgreSQL, and stores in PostgreSQL what Redis has decided.
@@ -130,7 +130,9 @@ public class PoolReconciler {
 
     /// An instance serves a long queue in several steps, and may have crashed in between.
     private static boolean isQueueUnserved(RedisPool inRedis) {
-        return inRedis.state().equals("OPEN") && inRedis.items().values().stream().anyMatch(it -> it.free() > 0 && it.waiting() > 0);
+        return inRedis.state().equals("OPEN")
+                && inRedis.items().values().stream()
+                        .anyMatch(it -> it.free() > 0 && it.waiting() > 0);
     }
 
     private static boolean agree(RedisPool inRedis, PoolRow pool) {
@@ -150,7 +152,10 @@ public class PoolReconciler {
             return inRedis.rebuilding().compareTo(REBUILD_TIMEOUT) > 0;
         }
         // Only a database that went back in time lacks an item.
-        return !inRedis.exists() || !inRedis.sameRun() || inRedis.epoch() != pool.epoch() || inRedis.items().size() > pool.items().size();
+        return !inRedis.exists()
+                || !inRedis.sameRun()
+                || inRedis.epoch() != pool.epoch()
+                || inRedis.items().size() > pool.items().size();
     }
 
     /// @param isForced whether to rebuild a pool that Redis has not lost, because PostgreSQL has
@@ -226,8 +231,13 @@ public class PoolReconciler {
     /// @return whether all were applied
     private boolean syncEnds(PoolRow pool, List<UnsyncedEnd> ends) {
         // If an item was cut or closed since it was read, these units must go to no other person.
-        if (pools.find(pool.poolId()).orElseThrow().items().stream().anyMatch(now ->
-                pool.item(now.position()).filter(was -> was.quantity() <= now.quantity() && was.isOver() == now.isOver()).isEmpty())) {
+        if (pools.find(pool.poolId()).orElseThrow().items().stream()
+                .anyMatch(now ->
+                        pool.item(now.position())
+                                .filter(was ->
+                                        was.quantity() <= now.quantity()
+                                                && was.isOver() == now.isOver())
+                                .isEmpty())) {
             update(pool.poolId());
         }
         List<UnsyncedEnd> synced = new ArrayList<>();
@@ -302,7 +312,11 @@ public class PoolReconciler {
     }
 
     private void settleItems(PoolRow locked, Predicate<ItemRow> isStored) {
-        var items = locked.items().stream().filter(it -> it.state() == PoolState.CLOSED).filter(isStored).toList();
+        var items =
+                locked.items().stream()
+                        .filter(it -> it.state() == PoolState.CLOSED)
+                        .filter(isStored)
+                        .toList();
         items.forEach(it -> pools.changeItemState(it.itemId(), PoolState.SETTLED));
         // The queues are ended only now, because until all entries were stored, one of them could
         // still admit a waiting person.

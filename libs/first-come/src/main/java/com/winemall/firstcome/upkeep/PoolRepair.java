@@ -2,13 +2,13 @@ package com.winemall.firstcome.upkeep;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
+import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.settings.Messages;
 import java.util.ArrayList;
-import com.winemall.firstcome.pool.Admission;
 import java.util.List;
 
 /// Rebuilds a pool about which Redis and PostgreSQL disagree, and opens it again if it was paused
@@ -51,8 +51,7 @@ public class PoolRepair implements Repair {
 
     private boolean differs(PoolRow pool) {
         return pool.state() != PoolState.SETTLED
-                && (isPausedForDrift(pool)
-                        || audits.drift(pool.poolId()) != 0);
+                && (isPausedForDrift(pool) || audits.drift(pool.poolId()) != 0);
     }
 
     private static boolean isPausedForDrift(PoolRow pool) {

@@ -1,6 +1,8 @@
 package com.winemall.firstcome.upkeep;
 
 import com.winemall.firstcome.admission.DirtyPools;
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
@@ -17,17 +19,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
-import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.ItemKey;
-import java.util.function.Predicate;
-import java.util.Objects;
-import java.util.Set;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Opens, changes and closes pools. Each method changes PostgreSQL, in the current transaction if
@@ -79,10 +79,14 @@ public class Pools {
 
     /// Adds units. People in the queue get them first.
     public void grow(UUID itemId, long units) {
-        rows.ofItem(itemId).ifPresent(pool -> change(pool.poolId(), () -> {
- lock(pool);
- rows.resize(itemId, units);
- }));
+        rows.ofItem(itemId)
+                .ifPresent(pool ->
+                        change(
+                                pool.poolId(),
+                                () -> {
+                                    lock(pool);
+                                    rows.resize(itemId, units);
+                                }));
     }
 
     /// Takes away units that no stored admission has. Call it in a transaction. If Redis has just
@@ -102,7 +106,10 @@ public class Pools {
     }
 
     private boolean takeAway(UUID itemId, long units, Predicate<ItemRow> isAllowed) {
-        var pool = rows.ofItem(itemId).map(this::lock).filter(it -> isAllowed.test(it.item(itemId).orElseThrow()));
+        var pool =
+                rows.ofItem(itemId)
+                        .map(this::lock)
+                        .filter(it -> isAllowed.test(it.item(itemId).orElseThrow()));
         pool.ifPresent(it -> change(it.poolId(), () -> rows.resize(itemId, -units)));
         return pool.isPresent();
     }
@@ -113,7 +120,10 @@ public class Pools {
 
     /// Returns the units of the stored admissions that are held or sold.
     public long taken(UUID itemId) {
-        return rows.ofItem(itemId).flatMap(pool -> pool.item(itemId)).map(ItemRow::taken).orElse(0L);
+        return rows.ofItem(itemId)
+                .flatMap(pool -> pool.item(itemId))
+                .map(ItemRow::taken)
+                .orElse(0L);
     }
 
     /// Changes when the pool of this item closes by itself. Call it in a transaction.
@@ -132,7 +142,8 @@ public class Pools {
     /// Stops new admissions to an item for good, and closes the pool with its last open item.
     /// `PoolOwner.settled` is called when the item's earlier admissions are stored.
     public void close(UUID itemId) {
-        rows.ofItem(itemId).ifPresent(pool -> change(pool.poolId(), () -> close(lock(pool), itemId)));
+        rows.ofItem(itemId)
+                .ifPresent(pool -> change(pool.poolId(), () -> close(lock(pool), itemId)));
     }
 
     private void close(PoolRow locked, UUID itemId) {
@@ -163,9 +174,17 @@ public class Pools {
         List<PoolRow> others = new ArrayList<>();
         for (var pool : found) {
             var redisPool = inRedis.get(pool.poolId());
-            if (redisPool != null && redisPool.epoch() == pool.epoch() && redisPool.sameRun() && redisPool.items().size() == pool.items().size()) {
+            if (redisPool != null
+                    && redisPool.epoch() == pool.epoch()
+                    && redisPool.sameRun()
+                    && redisPool.items().size() == pool.items().size()) {
                 for (var item : pool.items()) {
-                    views.put(item.itemId(), view(pool, item, Side.of(redisPool.item(item.position()), pool.epoch())));
+                    views.put(
+                            item.itemId(),
+                            view(
+                                    pool,
+                                    item,
+                                    Side.of(redisPool.item(item.position()), pool.epoch())));
                 }
             } else {
                 others.add(pool);
@@ -175,7 +194,9 @@ public class Pools {
             var sums = admissions.sums(others.stream().map(PoolRow::poolId).toList());
             for (var pool : others) {
                 for (var item : pool.items()) {
-                    var ofItem = sums.getOrDefault(new ItemKey(pool.poolId(), item.position()), Sums.NONE);
+                    var ofItem =
+                            sums.getOrDefault(
+                                    new ItemKey(pool.poolId(), item.position()), Sums.NONE);
                     views.put(item.itemId(), view(pool, item, Side.of(item, pool.epoch(), ofItem)));
                 }
             }

@@ -52,7 +52,16 @@ public record LineItem(
     /// Returns this line as one that draws from an item of an offer.
     public LineItem from(SaleId item) {
         return new LineItem(
-                productId, title, unitPrice, quantity, shownPrice, discount, writtenOff, packSize, goodwill, item);
+                productId,
+                title,
+                unitPrice,
+                quantity,
+                shownPrice,
+                discount,
+                writtenOff,
+                packSize,
+                goodwill,
+                item);
     }
 
     public Units units() {

@@ -1,6 +1,8 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
@@ -9,8 +11,6 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
 import java.util.List;
-import com.winemall.contracts.ProductId;
-import com.winemall.contracts.OrderLine;
 import java.util.Objects;
 
 /// An order in the transaction that has locked it. The saga's outcomes, deadlines and cancellation
@@ -239,9 +239,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
                 : new Cancelled.NotPossible(order, "The order is " + order.status());
     }
 
-    /// Takes wines that the merchant has called off out of the order, and cancels it if nothing that
-    /// can be paid for is left. An order with other wines stays as it is while it is undecided, being
-    /// paid, or paid and in doubt, so the caller tries again.
+    /// Takes wines that the merchant has called off out of the order, and cancels it if nothing
+    /// that can be paid for is left. An order with other wines stays as it is while it is
+    /// undecided, being paid, or paid and in doubt, so the caller tries again.
     public void callOff(List<ProductId> wines, Order.Cancellation why) {
         var held = order.lines().stream().filter(it -> it.quantity() > 0).toList();
         var lines =
@@ -254,7 +254,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             return;
         }
         var outcome = reductions().cancel(lines, why);
-        if (outcome instanceof ReduceOrder.Outcome.NotPossible && order.status() == OrderStatus.NOTPAYED) {
+        if (outcome instanceof ReduceOrder.Outcome.NotPossible
+                && order.status() == OrderStatus.NOTPAYED) {
             cancel(why);
         }
     }

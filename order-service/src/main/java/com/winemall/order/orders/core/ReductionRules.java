@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReturnReason;
@@ -7,7 +8,6 @@ import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import com.winemall.contracts.Bottles;
 import org.jspecify.annotations.Nullable;
 
 /// Cancels or refunds a part of an order. If nothing is left of an order that was not sent, it is

@@ -7,13 +7,17 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.StoreId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,10 +26,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
-import com.winemall.order.orders.core.Fulfilment;
 import org.springframework.stereotype.Repository;
 
 /// Orders in PostgreSQL, one statement for a whole batch.

@@ -230,7 +230,10 @@ final class OrderRows {
         state.boxId = convert(row.getObject("box_id", UUID.class), OrderId::new);
         state.packedAt = instantOrNull(row, "packed_at");
         state.refunded = row.getBoolean("refunded");
-        state.unitsKept = convert(row.getString("units_kept"), it -> List.of(JSON.readValue(it, Integer[].class)));
+        state.unitsKept =
+                convert(
+                        row.getString("units_kept"),
+                        it -> List.of(JSON.readValue(it, Integer[].class)));
         state.contentsChangedAt = instantOrNull(row, "contents_changed_at");
         state.keptForBox = row.getLong("kept_for_box");
         state.basis = basis(row);

@@ -8,6 +8,7 @@ import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SaleStatus;
@@ -20,6 +21,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -31,8 +33,6 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import java.util.Collections;
-import com.winemall.order.sales.core.Offer;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -91,7 +91,9 @@ class AllocationController {
                         plan.endsAt(),
                         Collections.min(items.stream().map(OwnItem::status).toList()),
                         plan.message(),
-                        items.stream().allMatch(it -> it.calledOff() != null) ? first.calledOff() : null,
+                        items.stream().allMatch(it -> it.calledOff() != null)
+                                ? first.calledOff()
+                                : null,
                         first.share(),
                         plan.minimumBottles() == 0 ? null : plan.minimumBottles(),
                         items));
@@ -125,11 +127,12 @@ class AllocationController {
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
         return PageOf.of(
-                        sales.offersOf(sales.page(
-                                SaleKind.ALLOCATION,
-                                paging.after(),
-                                paging.offset(),
-                                paging.size())),
+                        sales.offersOf(
+                                sales.page(
+                                        SaleKind.ALLOCATION,
+                                        paging.after(),
+                                        paging.offset(),
+                                        paging.size())),
                         paging,
                         () -> sales.count(SaleKind.ALLOCATION))
                 .map(allocation -> AllocationView.of(allocation, _ -> null));
@@ -143,7 +146,10 @@ class AllocationController {
 
     @Operation(summary = "Choose where the rest of an allocation goes")
     @PutMapping("/{id}/leftover")
-    AllocationView choose(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody Leftover body) {
+    AllocationView choose(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid @RequestBody Leftover body) {
         var allocation = KnownSales.itemOf(known.allocation(id), productId);
         var leftover = known.requireValid(body, allocation.plan(), "");
         views.done(id, running.choose(allocation.id(), leftover));

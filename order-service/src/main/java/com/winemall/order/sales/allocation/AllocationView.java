@@ -7,15 +7,15 @@ import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Share;
 import com.winemall.order.sales.web.AllocationStatus;
 import com.winemall.settings.OfferedWay;
 import java.time.Instant;
-import java.util.List;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.Function;
-import com.winemall.order.sales.core.Offer;
 import org.jspecify.annotations.Nullable;
 
 /// An allocation as staff see it. Its fields about a wine are those of the first item.
@@ -44,7 +44,10 @@ record AllocationView(
 
     /// @param holdings reads an item's list, or returns null to leave out the totals
     static AllocationView of(Offer offer, Function<SaleId, @Nullable Holdings> holdings) {
-        var items = offer.items().stream().map(it -> AllocationItem.of(it, holdings.apply(it.id()))).toList();
+        var items =
+                offer.items().stream()
+                        .map(it -> AllocationItem.of(it, holdings.apply(it.id())))
+                        .toList();
         var first = items.getFirst();
         var plan = offer.first().plan();
         return new AllocationView(
@@ -67,7 +70,9 @@ record AllocationView(
 
     /// An offer is open if one of its wines is, and otherwise as far as its slowest wine.
     private static AllocationStatus statusOf(List<AllocationStatus> ofItems) {
-        return ofItems.contains(AllocationStatus.OPEN) ? AllocationStatus.OPEN : Collections.min(ofItems);
+        return ofItems.contains(AllocationStatus.OPEN)
+                ? AllocationStatus.OPEN
+                : Collections.min(ofItems);
     }
 
     /// One wine of an allocation.

@@ -1,6 +1,7 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.core.NewList;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.web.CommonProblem;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import com.winemall.order.sales.core.NewList;
 import org.jspecify.annotations.Nullable;
 
 /// A merchant's list, with the member of each row or what is wrong with it.
@@ -77,7 +77,8 @@ record CheckedList(List<CheckedRow> rows) {
             return Fault.REPEATED;
         }
         var units = row.quantities();
-        return units.isEmpty() || units.stream().anyMatch(it -> it < 0 || it > SalePlan.PER_CUSTOMER_MAX)
+        return units.isEmpty()
+                        || units.stream().anyMatch(it -> it < 0 || it > SalePlan.PER_CUSTOMER_MAX)
                 ? Fault.NO_QUANTITY
                 : null;
     }
@@ -105,7 +106,12 @@ record CheckedList(List<CheckedRow> rows) {
     /// @param index in [#rows]
     ProblemException lessThanTaken(int index, int item, int taken) {
         var message = "must be at least " + taken + ", which the customer has taken";
-        return invalid(List.of(new InvalidRow(rows.get(index).row(), ListFile.numbered("quantity", item), message)));
+        return invalid(
+                List.of(
+                        new InvalidRow(
+                                rows.get(index).row(),
+                                ListFile.numbered("quantity", item),
+                                message)));
     }
 
     private static ProblemException invalid(List<InvalidRow> errors) {

@@ -2,6 +2,7 @@ package com.winemall.order.sales.allocation;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.Allocations.LoggedAction;
@@ -9,6 +10,8 @@ import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.allocation.ShareView.ShareOrder;
 import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.NewList;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.Share;
@@ -47,12 +50,14 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -65,11 +70,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import com.winemall.order.sales.core.NewList;
-import java.util.Collections;
-import java.util.stream.IntStream;
-import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.Offer;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// The list of an allocation, for staff. Members are looked up before a transaction begins.
@@ -127,7 +127,10 @@ class ListController {
 
     /// Returns each customer's share and orders, in the order of the list.
     @GetMapping
-    List<ListedShare> shares(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, HttpServletRequest request) {
+    List<ListedShare> shares(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            HttpServletRequest request) {
         var offer = known.allocation(id);
         return listed(offer, indexOf(offer, productId), request);
     }
@@ -138,7 +141,9 @@ class ListController {
         // The list of a wine that was called off no longer follows the merchant's changes.
         var customers =
                 IntStream.range(0, lists.size())
-                        .filter(i -> offer.items().get(i).cancellation() == null || offer.cancellationMessage() != null)
+                        .filter(i ->
+                                offer.items().get(i).cancellation() == null
+                                        || offer.cancellationMessage() != null)
                         .boxed()
                         .flatMap(i -> lists.get(i).shares().stream())
                         .map(Share::customerId)
@@ -191,7 +196,15 @@ class ListController {
         cells.add(Objects.toString(row.email(), ""));
         cells.add(Objects.toString(row.name(), ""));
         for (var it : Objects.requireNonNull(row.items())) {
-            Collections.addAll(cells, it.quantity(), it.taken(), it.declined(), it.wished(), it.granted(), it.given(), it.paid());
+            Collections.addAll(
+                    cells,
+                    it.quantity(),
+                    it.taken(),
+                    it.declined(),
+                    it.wished(),
+                    it.granted(),
+                    it.given(),
+                    it.paid());
         }
         return cells;
     }
@@ -235,7 +248,8 @@ class ListController {
             path = "/columns",
             consumes = {CSV, FILE})
     FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(ListFile.of(known.allocation(id)).layout(), Sheets.read(file), choice);
+        return choices.preview(
+                ListFile.of(known.allocation(id)).layout(), Sheets.read(file), choice);
     }
 
     /// Shows how a file would be read, and which member each row names. It changes nothing of the
@@ -274,13 +288,15 @@ class ListController {
                         locked -> {
                             if (!wines(locked.current()).equals(wines(offer))) {
                                 throw new ProblemException(
-                                        SaleProblem.WRONG_STATUS, "The wines of the allocation have just changed");
+                                        SaleProblem.WRONG_STATUS,
+                                        "The wines of the allocation have just changed");
                             }
                             var refused = list.applyTo(locked, caller.name());
                             if (refused.isPresent()) {
                                 throw problem(locked.current(), checked, refused.get());
                             }
-                            return AllocationView.of(locked.current(), item -> locked.item(item).list().holdings());
+                            return AllocationView.of(
+                                    locked.current(), item -> locked.item(item).list().holdings());
                         })
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
@@ -316,7 +332,8 @@ class ListController {
         int shown = indexOf(offer, productId);
         var units =
                 offer.items().stream()
-                        .map(it -> it.plan().quantity() - sales.recordsOf(it.id()).holdings().given())
+                        .map(it ->
+                                it.plan().quantity() - sales.recordsOf(it.id()).holdings().given())
                         .toList();
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
@@ -324,7 +341,8 @@ class ListController {
         people.values().removeIf(member -> !member.emailConfirmed());
         var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
 
-        var columns = units.stream().map(it -> Suggestion.divide(it, confirmed, perCustomer)).toList();
+        var columns =
+                units.stream().map(it -> Suggestion.divide(it, confirmed, perCustomer)).toList();
         List<SuggestedShare> rows = new ArrayList<>();
         for (var buyer : confirmed) {
             var shares = columns.stream().map(it -> it[rows.size()]).toList();
@@ -332,7 +350,13 @@ class ListController {
                 break;
             }
             var member = Objects.requireNonNull(people.get(buyer.customerId()));
-            rows.add(new SuggestedShare(member.email(), member.name(), shares.get(shown), shares, buyer.spent()));
+            rows.add(
+                    new SuggestedShare(
+                            member.email(),
+                            member.name(),
+                            shares.get(shown),
+                            shares,
+                            buyer.spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"
@@ -389,7 +413,10 @@ class ListController {
     /// Lists the log of the allocation, the newest entry first.
     @Operation(summary = "List what has happened in an allocation")
     @GetMapping("/log")
-    PageOf<LoggedAction> log(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
+    PageOf<LoggedAction> log(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid Paging paging) {
         paging.refuseAfter();
         var allocation = KnownSales.itemOf(known.allocation(id), productId);
         return PageOf.of(
@@ -413,7 +440,10 @@ class ListController {
     ///
     /// @param quantity 0 for a customer who can only wish
     /// @param quantities in place of `quantity`: one for each wine, in the order of the offer
-    record NewShare(String email, @Nullable Integer quantity, @Nullable List<@Nullable Integer> quantities) {
+    record NewShare(
+            String email,
+            @Nullable Integer quantity,
+            @Nullable List<@Nullable Integer> quantities) {
 
         /// Returns an empty list unless the row has exactly one number for each wine.
         List<Integer> unitsOf(int wines) {
@@ -448,5 +478,10 @@ class ListController {
     record SuggestedList(String rule, List<SuggestedShare> rows) {}
 
     /// @param spent in minor units
-    record SuggestedShare(String email, String name, int quantity, @Nullable List<Integer> quantities, long spent) {}
+    record SuggestedShare(
+            String email,
+            String name,
+            int quantity,
+            @Nullable List<Integer> quantities,
+            long spent) {}
 }

@@ -1,20 +1,20 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.order.sales.core.Offer;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.Sheets;
-import java.util.List;
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import com.winemall.order.sales.core.Offer;
+import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// The list of an allocation as staff upload, paste or type it. It has a column for each wine,
-/// and its titles are optional.
+/// The list of an allocation as staff upload, paste or type it. It has a column for each wine, and
+/// its titles are optional.
 final class ListFile {
 
     private static final String EMAIL = "email";
@@ -26,20 +26,23 @@ final class ListFile {
     /// No field is required, because [CheckedList] names each row that lacks a value. That also
     /// covers an address with lost letters, which is not a valid one.
     private static final ImportField ADDRESS =
-            ImportField.optional(EMAIL, "Email address", "이메일", "이메일 주소").recognisedBy(ListFile::isAddress);
+            ImportField.optional(EMAIL, "Email address", "이메일", "이메일 주소")
+                    .recognisedBy(ListFile::isAddress);
 
     static final ListFile OF_ONE_WINE =
             new ListFile(
                     "allocation",
                     List.of(
-                            ImportField.optional(QUANTITY, "Qty", "Bottles", "수량", "병", "병 수", "배정 수량")
+                            ImportField.optional(
+                                            QUANTITY, "Qty", "Bottles", "수량", "병", "병 수", "배정 수량")
                                     .recognisedWithoutTitlesBy(COUNT.asMatchPredicate())));
 
     private final ImportLayout layout;
     private final List<String> wines;
 
     ListFile(String name, List<ImportField> quantities) {
-        var fields = Stream.concat(Stream.of(ADDRESS), quantities.stream()).toArray(ImportField[]::new);
+        var fields =
+                Stream.concat(Stream.of(ADDRESS), quantities.stream()).toArray(ImportField[]::new);
         layout = ImportLayout.of(name, fields).checkingLostLettersByRow();
         wines = quantities.stream().map(ImportField::name).toList();
     }
@@ -54,7 +57,10 @@ final class ListFile {
         List<ImportField> quantities = new ArrayList<>();
         for (var item : offer.items()) {
             var wine = item.wine();
-            var titles = wine == null ? new String[0] : wine.byLanguage().values().toArray(String[]::new);
+            var titles =
+                    wine == null
+                            ? new String[0]
+                            : wine.byLanguage().values().toArray(String[]::new);
             quantities.add(ImportField.optional(numbered(QUANTITY, quantities.size()), titles));
             name.append('/').append(item.plan().productId());
         }
@@ -77,7 +83,9 @@ final class ListFile {
         var pasted = file.stream().filter(it -> !isTyped(it)).toList();
         var table = chooseColumns.apply(pasted);
         boolean isInOrder =
-                wines.size() > 1 && table.fingerprint().isEmpty() && wines.stream().noneMatch(table::has);
+                wines.size() > 1
+                        && table.fingerprint().isEmpty()
+                        && wines.stream().noneMatch(table::has);
         var rows =
                 isInOrder
                         ? pasted.stream().map(this::inOrder)

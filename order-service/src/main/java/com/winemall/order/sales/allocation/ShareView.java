@@ -1,10 +1,10 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LogEntry.Action;
-import com.winemall.contracts.CustomerId;
 import java.util.List;
 
 /// What a customer has of an allocation, without orders that have ended.

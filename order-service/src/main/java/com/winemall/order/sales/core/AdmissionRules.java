@@ -3,9 +3,8 @@ package com.winemall.order.sales.core;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The part of a sale that depends on how it admits its customers: through a pool, by a list
-/// or by a draw.
-/// [LockedSale] calls these methods at the steps of the sale's life.
+/// The part of a sale that depends on how it admits its customers: through a pool, by a list or by
+/// a draw. [LockedSale] calls these methods at the steps of the sale's life.
 sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
 
     default void planned() {}

@@ -1,6 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
@@ -16,11 +17,10 @@ import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.time.Duration;
-import java.util.Objects;
 import java.time.Instant;
-import com.winemall.contracts.SaleId;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Asks product-service for the units of a sale, and applies its replies. A repeated command has
 /// the same id.
@@ -183,7 +183,11 @@ public record AllotmentRules(LockedSale sale) {
     /// Returns the planned start, unless an operator has opened the other items earlier. That
     /// changes the planned start of an allocation itself.
     Instant opening() {
-        return sale.offer.openItem().filter(it -> !it.stored().isAllocation()).map(it -> it.opensAt).orElse(sale.plan.startsAt());
+        return sale.offer
+                .openItem()
+                .filter(it -> !it.stored().isAllocation())
+                .map(it -> it.opensAt)
+                .orElse(sale.plan.startsAt());
     }
 
     void earmark() {
@@ -222,7 +226,8 @@ public record AllotmentRules(LockedSale sale) {
                 sale.id,
                 sale.requests,
                 sale.plan.productId(),
-                sale.plan.quantity(), otherOfferId());
+                sale.plan.quantity(),
+                otherOfferId());
     }
 
     AllotmentCommand allotStock() {
@@ -234,7 +239,8 @@ public record AllotmentRules(LockedSale sale) {
                 sale.id,
                 sale.plan.productId(),
                 quantity,
-                sale.plan.price(), otherOfferId());
+                sale.plan.price(),
+                otherOfferId());
     }
 
     /// Returns null for the first item, whose id is that of the offer.

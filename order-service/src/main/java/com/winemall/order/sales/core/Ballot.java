@@ -21,7 +21,14 @@ public record Ballot(
         List<Integer> unwanted) {
 
     public static final Ballot NEW =
-            new Ballot(Step.ENTERING, null, new Cursor(0, "", 0, 0, 0, ""), null, null, null, List.of());
+            new Ballot(
+                    Step.ENTERING,
+                    null,
+                    new Cursor(0, "", 0, 0, 0, ""),
+                    null,
+                    null,
+                    null,
+                    List.of());
 
     /// Returns whether the result is published, and the winners have their orders.
     public boolean hasBeenDrawn() {
@@ -44,7 +51,9 @@ public record Ballot(
         if (now.isBefore(terms.drawAt())) {
             return BallotStage.LISTED;
         }
-        return terms.beacon() != null && beacon == null ? BallotStage.AWAITING_BEACON : BallotStage.DRAWING;
+        return terms.beacon() != null && beacon == null
+                ? BallotStage.AWAITING_BEACON
+                : BallotStage.DRAWING;
     }
 
     public enum Step {

@@ -11,9 +11,19 @@ import java.util.List;
 /// @param units for each item, in the offer's order; 0 for none
 /// @param excluded by staff. The entry is then in the list, but gets no lot
 public record BallotEntry(
-        CustomerId customerId, String person, List<Integer> units, boolean acceptsFewer, boolean excluded) {
+        CustomerId customerId,
+        String person,
+        List<Integer> units,
+        boolean acceptsFewer,
+        boolean excluded) {
 
-    public static BallotEntry of(SaleId offer, CustomerId customer, List<Integer> units, boolean acceptsFewer) {
-        return new BallotEntry(customer, Lottery.pseudonym(offer.value(), customer.value()), units, acceptsFewer, false);
+    public static BallotEntry of(
+            SaleId offer, CustomerId customer, List<Integer> units, boolean acceptsFewer) {
+        return new BallotEntry(
+                customer,
+                Lottery.pseudonym(offer.value(), customer.value()),
+                units,
+                acceptsFewer,
+                false);
     }
 }

@@ -29,7 +29,8 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
     }
 
     /// The minimum yields to what one customer can win of the wines that are open.
-    private Optional<Refusal> whyNotOffered(List<Integer> units, ToIntFunction<ProductId> packSizes) {
+    private Optional<Refusal> whyNotOffered(
+            List<Integer> units, ToIntFunction<ProductId> packSizes) {
         int bottles = 0;
         int possible = 0;
         for (int i = 0; i < units.size(); i++) {
@@ -37,22 +38,29 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
             var plan = item.plan();
             int asked = units.get(i);
             if (asked > plan.perCustomer()) {
-                return Optional.of(new Refusal.MoreThanTheShare(plan.productId(), plan.perCustomer()));
+                return Optional.of(
+                        new Refusal.MoreThanTheShare(plan.productId(), plan.perCustomer()));
             }
             if (isOpen(item, now)) {
                 int size = packSizes.applyAsInt(plan.productId());
                 bottles += size * Math.min(asked, plan.quantity());
                 possible += size * Math.min(plan.perCustomer(), plan.quantity());
             } else if (asked > 0) {
-                return Optional.of(item.status().isOver() ? new Refusal.Ended(now) : new Refusal.NotOpen(item.opensAt()));
+                return Optional.of(
+                        item.status().isOver()
+                                ? new Refusal.Ended(now)
+                                : new Refusal.NotOpen(item.opensAt()));
             }
         }
         int minimum = Math.min(offer.first().plan().minimumBottles(), possible);
-        return bottles < minimum ? Optional.of(new Refusal.FewerThanTheMinimum(minimum)) : Optional.empty();
+        return bottles < minimum
+                ? Optional.of(new Refusal.FewerThanTheMinimum(minimum))
+                : Optional.empty();
     }
 
     public Optional<Refusal> whyNoExclusions() {
-        return progress.step() == Ballot.Step.ENTERING && now.isBefore(BallotTerms.of(offer).listClosesAt())
+        return progress.step() == Ballot.Step.ENTERING
+                        && now.isBefore(BallotTerms.of(offer).listClosesAt())
                 ? Optional.empty()
                 : Refusal.wrongStatus("The list of lots has closed, and cannot change");
     }

@@ -28,7 +28,11 @@ public final class BallotFile {
     void addEntry(BallotEntry entry) {
         add(
                 text("person", entry.person())
-                        + value("units", entry.units().stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]")))
+                        + value(
+                                "units",
+                                entry.units().stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(",", "[", "]")))
                         + value("acceptsFewer", entry.acceptsFewer())
                         + text("state", entry.excluded() ? "EXCLUDED" : "ENTERED"));
     }
@@ -38,9 +42,17 @@ public final class BallotFile {
         var round = terms.beacon();
         var items =
                 IntStream.range(0, quantities.size())
-                        .mapToObj(i -> object(text("productId", wines.items().get(i).plan().productId()) + value("quantity", quantities.get(i))))
+                        .mapToObj(i ->
+                                object(
+                                        text("productId", wines.items().get(i).plan().productId())
+                                                + value("quantity", quantities.get(i))))
                         .collect(Collectors.joining(",", "[", "]"));
-        var beacon = round == null ? null : object(text("chainHash", round.chainHash()) + value("round", round.round()));
+        var beacon =
+                round == null
+                        ? null
+                        : object(
+                                text("chainHash", round.chainHash())
+                                        + value("round", round.round()));
         add(
                 text("pool", offer)
                         + value("lots", lines())
@@ -63,7 +75,10 @@ public final class BallotFile {
         var beacon =
                 round == null
                         ? null
-                        : object(value("round", round.round()) + text("randomness", round.randomness()) + text("signature", round.signature()));
+                        : object(
+                                value("round", round.round())
+                                        + text("randomness", round.randomness())
+                                        + text("signature", round.signature()));
         add(
                 text("pool", offer)
                         + value("wins", lines())

@@ -33,7 +33,8 @@ public record BallotLot(
     }
 
     BallotLot ranked(int rank, int prize) {
-        return new BallotLot(itemId, score, customerId, units, acceptsFewer, rank, prize, prize, false, null);
+        return new BallotLot(
+                itemId, score, customerId, units, acceptsFewer, rank, prize, prize, false, null);
     }
 
     BallotLot granting(int quantity) {
@@ -49,6 +50,16 @@ public record BallotLot(
     }
 
     private BallotLot with(int quantity, boolean isPassed, @Nullable OrderId order) {
-        return new BallotLot(itemId, score, customerId, units, acceptsFewer, place, won, quantity, isPassed, order);
+        return new BallotLot(
+                itemId,
+                score,
+                customerId,
+                units,
+                acceptsFewer,
+                place,
+                won,
+                quantity,
+                isPassed,
+                order);
     }
 }

@@ -33,7 +33,9 @@ final class BallotOrders {
 
     /// Returns the units that the orders of a wine can have in all.
     static int unitsOf(LockedSale item) {
-        return item.status == SaleStatus.OPEN ? Math.max(0, item.plan.quantity() - item.shrinkage.lacking()) : 0;
+        return item.status == SaleStatus.OPEN
+                ? Math.max(0, item.plan.quantity() - item.shrinkage.lacking())
+                : 0;
     }
 
     /// Orders are placed only when the grants of all wines fit, so that a customer gets one order
@@ -82,7 +84,10 @@ final class BallotOrders {
         List<BallotLot> decided = new ArrayList<>();
         for (var lot : lots) {
             if (lot.takesOf(free) > 0) {
-                decided.add(atLimit.contains(lot.customerId()) ? lot.passedOver() : lot.granting(lot.takesOf(free)));
+                decided.add(
+                        atLimit.contains(lot.customerId())
+                                ? lot.passedOver()
+                                : lot.granting(lot.takesOf(free)));
                 free -= decided.getLast().granted();
             }
         }
@@ -105,15 +110,16 @@ final class BallotOrders {
         var winners = records.winnersWithoutOrder(pageSize);
         var former = records.whoLeft(winners);
         List<BallotLot> decided = new ArrayList<>();
-        winsOf(winners).forEach((customer, wins) -> {
-            var lots = wins.stream().filter(it -> it.orderId() == null).toList();
-            if (former.contains(customer)) {
-                lots.forEach(it -> decided.add(it.passedOver()));
-            } else {
-                var orderId = place(customer, lots);
-                lots.forEach(it -> decided.add(it.ordered(orderId)));
-            }
-        });
+        winsOf(winners)
+                .forEach((customer, wins) -> {
+                    var lots = wins.stream().filter(it -> it.orderId() == null).toList();
+                    if (former.contains(customer)) {
+                        lots.forEach(it -> decided.add(it.passedOver()));
+                    } else {
+                        var orderId = place(customer, lots);
+                        lots.forEach(it -> decided.add(it.ordered(orderId)));
+                    }
+                });
         records.storeLots(decided);
         return !winners.isEmpty();
     }
@@ -123,16 +129,28 @@ final class BallotOrders {
         var id = new OrderId(first.context.ids().get());
         var lines =
                 offer.items().stream()
-                        .flatMap(item -> lots.stream().filter(it -> it.itemId().equals(item.id)).map(it -> item.current().line(it.granted())))
+                        .flatMap(item ->
+                                lots.stream()
+                                        .filter(it -> it.itemId().equals(item.id))
+                                        .map(it -> item.current().line(it.granted())))
                         .toList();
-        var terms = offer.item(lots.getFirst().itemId()).current().terms(OrderOrigin.BALLOT, WhenOutOfStock.CANCEL);
-        first.effects.placedOrders().add(Order.ofSale(id, customer, lines, terms, first.context.orderTimes(), first.now));
+        var terms =
+                offer.item(lots.getFirst().itemId())
+                        .current()
+                        .terms(OrderOrigin.BALLOT, WhenOutOfStock.CANCEL);
+        first.effects
+                .placedOrders()
+                .add(
+                        Order.ofSale(
+                                id, customer, lines, terms, first.context.orderTimes(), first.now));
         return id;
     }
 
     private Map<CustomerId, List<BallotLot>> winsOf(List<CustomerId> customers) {
         return records.grantedTo(customers).stream()
-                .collect(Collectors.groupingBy(BallotLot::customerId, TreeMap::new, Collectors.toList()));
+                .collect(
+                        Collectors.groupingBy(
+                                BallotLot::customerId, TreeMap::new, Collectors.toList()));
     }
 
     /// This spares the ballot a search through all its lots at each step.

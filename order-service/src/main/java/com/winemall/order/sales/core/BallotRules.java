@@ -40,7 +40,8 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
 
     @Override
     public int lose(int units) {
-        return Math.clamp(sale.plan.quantity() - (long) records().claimsOn(sale.id).ordered(), 0, units);
+        return Math.clamp(
+                sale.plan.quantity() - (long) records().claimsOn(sale.id).ordered(), 0, units);
     }
 
     /// Closed days after the draw move the end, as they move the winners' deadlines. A ballot does
@@ -53,10 +54,16 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
         }
         var closed = sale.context.closedDays();
         var since = Objects.requireNonNullElse(sale.offers.countFrom(), drawAt);
-        var offers = closed.lastEnd().isAfter(since) ? new Sale.Offers(null, false, 0, closed.lastEnd()) : sale.offers;
+        var offers =
+                closed.lastEnd().isAfter(since)
+                        ? new Sale.Offers(null, false, 0, closed.lastEnd())
+                        : sale.offers;
         var end = closed.postpone(sale.plan.endsAt(), since);
         if (!sale.now.isBefore(end) && !records().progress().hasBeenDrawn()) {
-            end = LockedSale.earlier(sale.now.plus(Duration.between(drawAt, end)), sale.now.plus(EXTENSION_MAX));
+            end =
+                    LockedSale.earlier(
+                            sale.now.plus(Duration.between(drawAt, end)),
+                            sale.now.plus(EXTENSION_MAX));
         }
         boolean isMoved = end.isAfter(sale.plan.endsAt());
         for (var item : sale.offer.items()) {
@@ -98,8 +105,11 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
 
     @Override
     public Optional<Refusal> whyNotClosed() {
-        return !sale.status.isOver() && sale.offer.first().records.hasCustomers() && !records().progress().hasBeenDrawn()
-                ? Refusal.wrongStatus("Entrants are waiting for the draw; call the ballot off instead, which tells them")
+        return !sale.status.isOver()
+                        && sale.offer.first().records.hasCustomers()
+                        && !records().progress().hasBeenDrawn()
+                ? Refusal.wrongStatus(
+                        "Entrants are waiting for the draw; call the ballot off instead, which tells them")
                 : Optional.empty();
     }
 

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.core;
 
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// The times and limits of a ballot, which takes entries from the start of its sale (ADR 92).
 ///

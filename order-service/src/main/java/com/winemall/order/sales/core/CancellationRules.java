@@ -1,13 +1,13 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
-import java.util.List;
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
 import java.time.Duration;
 import java.util.Comparator;
-import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.LockedOrder;
+import java.util.List;
 import java.util.Optional;
 
 /// Calls a sale off, or deletes one that was planned by mistake.
@@ -67,13 +67,15 @@ public record CancellationRules(LockedSale sale) {
             return running.after(customers, isWhole ? sale.now : sale.now.plus(STEP_PAUSE));
         }
         // An order that is being paid is cancelled when its payment has ended.
-        return running.after(customers, isClosing || sale.records.orderCounts().open() > 0 ? later : null);
+        return running.after(
+                customers, isClosing || sale.records.orderCounts().open() > 0 ? later : null);
     }
 
     /// Returns the next customers of these items, each once, in the order of the database.
     private static List<CustomerId> participants(List<LockedSale> items, SaleCancellation running) {
         return items.stream()
-                .flatMap(it -> it.records.participants(running.toldUntil(), CUSTOMERS_PER_STEP).stream())
+                .flatMap(it ->
+                        it.records.participants(running.toldUntil(), CUSTOMERS_PER_STEP).stream())
                 .distinct()
                 .sorted(Comparator.comparing(CustomerId::toString))
                 .limit(CUSTOMERS_PER_STEP)
@@ -87,7 +89,10 @@ public record CancellationRules(LockedSale sale) {
                         .filter(it -> it.cancellation != null)
                         .map(it -> it.plan.productId())
                         .toList();
-        order.callOff(wines, new Order.Cancellation(CancelReason.OPERATOR, sale.current().cancellationMessage()));
+        order.callOff(
+                wines,
+                new Order.Cancellation(
+                        CancelReason.OPERATOR, sale.current().cancellationMessage()));
     }
 
     /// Hides a sale that was planned by mistake (ADR 50), and returns its units to the stock.

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.core;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.SaleId;
 import jakarta.validation.constraints.NotNull;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 
 /// Where the units go that neither shares nor wishes have taken.
@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param releaseId for [Destination#RELEASE] only: the release of the same product to which they
 ///   are transferred
 /// @param itemId the item of that release which sells the product
-public record Leftover(@NotNull Destination to, @Nullable SaleId releaseId, @JsonIgnore @Nullable SaleId itemId) {
+public record Leftover(
+        @NotNull Destination to, @Nullable SaleId releaseId, @JsonIgnore @Nullable SaleId itemId) {
 
     public static final Leftover FOR_SALE = new Leftover(Destination.SALE, null);
 

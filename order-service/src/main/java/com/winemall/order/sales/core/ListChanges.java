@@ -6,10 +6,10 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.Placement;
 import com.winemall.order.sales.core.LogEntry.Action;
 import java.util.List;
 import java.util.function.Supplier;
-import com.winemall.order.orders.core.Placement;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the holdings of an allocation, and notes each change among the effects to be stored.
@@ -42,7 +42,11 @@ record ListChanges(SaleEffects effects, SaleContext context, Supplier<Holdings> 
     /// @param action GRANTED or GIVEN
     Draw draw(Sale sale, Action action, CustomerId customer, int quantity, @Nullable String staff) {
         var origin = action == Action.GRANTED ? OrderOrigin.WISH : OrderOrigin.STAFF;
-        var order = place(customer, List.of(sale.line(quantity)), sale.terms(origin, WhenOutOfStock.RESERVE));
+        var order =
+                place(
+                        customer,
+                        List.of(sale.line(quantity)),
+                        sale.terms(origin, WhenOutOfStock.RESERVE));
         return noteDraw(action, order, quantity, null, staff);
     }
 
@@ -54,11 +58,19 @@ record ListChanges(SaleEffects effects, SaleContext context, Supplier<Holdings> 
         return order;
     }
 
-    Draw noteDraw(Action action, Order order, int quantity, @Nullable String key, @Nullable String staff) {
+    Draw noteDraw(
+            Action action,
+            Order order,
+            int quantity,
+            @Nullable String key,
+            @Nullable String staff) {
         var customer = order.customerId();
         effects.log()
-                .add(new LogEntry(context.now(), action, customer, quantity, order.id(), key, staff));
-        var draw = new Draw(action, customer, order.id(), quantity, quantity, key, Draw.State.UNPAID);
+                .add(
+                        new LogEntry(
+                                context.now(), action, customer, quantity, order.id(), key, staff));
+        var draw =
+                new Draw(action, customer, order.id(), quantity, quantity, key, Draw.State.UNPAID);
         holdings().add(draw);
         return draw;
     }

@@ -1,14 +1,14 @@
 package com.winemall.order.sales.core;
 
-import java.util.List;
-import java.util.Set;
-import java.util.Objects;
-import java.util.LinkedHashSet;
-import java.util.function.LongFunction;
 import com.winemall.contracts.CustomerId;
-import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.OfferedShare;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Collects what the items of an allocation have to tell their customers in one transaction, so
 /// that a customer gets one mail about all wines.
@@ -86,7 +86,8 @@ final class ListMails {
     /// A customer who has taken a part of any share has decided.
     private void writeReminder(CustomerId customer) {
         var items = offeredTo(customer).stream().filter(it -> quantity(it, customer) > 0).toList();
-        if (items.stream().anyMatch(it -> it.list().holdings().left(customer) < quantity(it, customer))) {
+        if (items.stream()
+                .anyMatch(it -> it.list().holdings().left(customer) < quantity(it, customer))) {
             return;
         }
         items.forEach(it -> it.list().reminded(customer, quantity(it, customer)));
@@ -122,7 +123,10 @@ final class ListMails {
     }
 
     private static @Nullable Integer minimum(List<LockedSale> items, CustomerId customer) {
-        int left = items.stream().mapToInt(it -> it.list().holdings().left(customer) * packSize(it)).sum();
+        int left =
+                items.stream()
+                        .mapToInt(it -> it.list().holdings().left(customer) * packSize(it))
+                        .sum();
         return aboveOne(Math.min(items.getFirst().plan.minimumBottles(), left));
     }
 

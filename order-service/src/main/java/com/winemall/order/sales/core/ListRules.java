@@ -57,7 +57,9 @@ public final class ListRules implements AdmissionRules {
             index++;
         }
         int most = sale.plan.quantity() - holdings().given();
-        return wanted > most ? Optional.of(new Refusal.TooFewUnits(wanted, most)) : Optional.empty();
+        return wanted > most
+                ? Optional.of(new Refusal.TooFewUnits(wanted, most))
+                : Optional.empty();
     }
 
     /// Replaces the list. Customers whose quantity changes after the offers were sent are told. A
@@ -243,7 +245,8 @@ public final class ListRules implements AdmissionRules {
     /// They do not wait for a wine that is known to lack bottles.
     private boolean isAnotherWineComing() {
         return sale.offer.items().stream()
-                .anyMatch(it -> it.status.compareTo(SaleStatus.OPEN) < 0 && it.current().missing() == 0);
+                .anyMatch(it ->
+                        it.status.compareTo(SaleStatus.OPEN) < 0 && it.current().missing() == 0);
     }
 
     void sendFirstOffers() {

@@ -1,9 +1,9 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.order.sales.core.Ballot.Cursor;
-import com.winemall.order.sales.core.Ballot.Step;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.order.sales.core.Ballot.Cursor;
+import com.winemall.order.sales.core.Ballot.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -111,7 +111,9 @@ public final class LockedBallot {
         } else {
             var former = records.whoLeft(customersOf(entries));
             records.withdraw(former);
-            entries.stream().filter(it -> !former.contains(it.customerId())).forEach(file::addEntry);
+            entries.stream()
+                    .filter(it -> !former.contains(it.customerId()))
+                    .forEach(file::addEntry);
             cursor = new Cursor(0, entries.getLast().person(), 0, 0, file.lines(), file.lastHash());
         }
         records.append(BallotFile.Kind.LIST, file.added());
@@ -135,8 +137,25 @@ public final class LockedBallot {
             for (var entry : entries) {
                 int units = entry.units().get(i);
                 if (units > 0 && !entry.excluded()) {
-                    var score = lottery.lotOf(randomness + ":" + item.plan.productId() + ":" + entry.person());
-                    lots.add(new BallotLot(item.id, score, entry.customerId(), units, entry.acceptsFewer(), 0, 0, 0, false, null));
+                    var score =
+                            lottery.lotOf(
+                                    randomness
+                                            + ":"
+                                            + item.plan.productId()
+                                            + ":"
+                                            + entry.person());
+                    lots.add(
+                            new BallotLot(
+                                    item.id,
+                                    score,
+                                    entry.customerId(),
+                                    units,
+                                    entry.acceptsFewer(),
+                                    0,
+                                    0,
+                                    0,
+                                    false,
+                                    null));
                 }
             }
             records.storeLots(lots);
@@ -176,7 +195,13 @@ public final class LockedBallot {
         cursor =
                 lots.isEmpty()
                         ? new Cursor(cursor.item() + 1, "", 0, 0, file.lines(), file.lastHash())
-                        : new Cursor(cursor.item(), lots.getLast().score(), place, won, file.lines(), file.lastHash());
+                        : new Cursor(
+                                cursor.item(),
+                                lots.getLast().score(),
+                                place,
+                                won,
+                                file.lines(),
+                                file.lastHash());
     }
 
     /// Orders go before the news for the other entrants.
@@ -208,8 +233,18 @@ public final class LockedBallot {
         var until = hasEnded() ? first.now : first.plan.endsAt();
         for (var entry : entries) {
             if (!skipped.contains(entry.customerId()) && !isCalledOff(entry)) {
-                first.effects.notices().add(
-                        new QueueEvent.BallotLost(first.id, entry.customerId(), 0, first.plan.name(), until, entry.excluded(), first.now, wine));
+                first.effects
+                        .notices()
+                        .add(
+                                new QueueEvent.BallotLost(
+                                        first.id,
+                                        entry.customerId(),
+                                        0,
+                                        first.plan.name(),
+                                        until,
+                                        entry.excluded(),
+                                        first.now,
+                                        wine));
             }
         }
         goOnAfter(entries, Step.SERVING);
@@ -218,7 +253,8 @@ public final class LockedBallot {
     /// A cancellation has a mail of its own.
     private boolean isCalledOff(BallotEntry entry) {
         return IntStream.range(0, entry.units().size())
-                .allMatch(i -> entry.units().get(i) == 0 || offer.items().get(i).cancellation != null);
+                .allMatch(i ->
+                        entry.units().get(i) == 0 || offer.items().get(i).cancellation != null);
     }
 
     private boolean hasEnded() {

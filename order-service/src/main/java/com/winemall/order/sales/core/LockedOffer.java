@@ -1,11 +1,11 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.SaleId;
-import java.util.List;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
 public final class LockedOffer {

@@ -1,19 +1,19 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.sales.core.LogEntry.Action;
 import java.time.Instant;
-import java.util.Objects;
-import java.util.Optional;
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.contracts.WhenOutOfStock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import com.winemall.contracts.SaleId;
 import org.jspecify.annotations.Nullable;
 
 /// What one customer can do with a share of an allocation, in the transaction that has locked this
@@ -28,7 +28,8 @@ public final class LockedShare {
     LockedShare(Offer offer, CustomerId customer, Function<Sale, ListChanges> lists, Instant now) {
         this.offer = offer;
         this.now = now;
-        this.parts = offer.items().stream().map(it -> new Part(it, customer, lists.apply(it))).toList();
+        this.parts =
+                offer.items().stream().map(it -> new Part(it, customer, lists.apply(it))).toList();
     }
 
     /// Places one order for units of the share, or for none of them. The customer can take those
@@ -43,7 +44,9 @@ public final class LockedShare {
         if (repeated.isPresent()) {
             boolean isSame =
                     parts.stream()
-                            .allMatch(it -> it.last(hasKey).map(Draw::ordered).orElse(0) == it.unitsIn(quantities));
+                            .allMatch(it ->
+                                    it.last(hasKey).map(Draw::ordered).orElse(0)
+                                            == it.unitsIn(quantities));
             return isSame
                     ? new Placing.Placed(repeated.get())
                     : new Placing.Refused(new Refusal.KeyReused());
@@ -76,14 +79,18 @@ public final class LockedShare {
             return Optional.of(new Refusal.NoShare());
         }
         boolean hasAll = open().allMatch(it -> it.left() == 0);
-        return anyDraw(it -> it.action() == Action.TAKEN && (hasAll ? it.isLive() : it.state() == Draw.State.UNPAID))
+        return anyDraw(it ->
+                        it.action() == Action.TAKEN
+                                && (hasAll ? it.isLive() : it.state() == Draw.State.UNPAID))
                 .map(it -> new Refusal.TakenBefore(it.orderId()));
     }
 
-    private static Optional<Refusal> whyNotTaken(List<Part> wanted, Map<SaleId, Integer> quantities) {
+    private static Optional<Refusal> whyNotTaken(
+            List<Part> wanted, Map<SaleId, Integer> quantities) {
         for (var part : wanted) {
             if (part.unitsIn(quantities) > part.left()) {
-                return Optional.of(new Refusal.MoreThanTheShare(part.item.plan().productId(), part.left()));
+                return Optional.of(
+                        new Refusal.MoreThanTheShare(part.item.plan().productId(), part.left()));
             }
         }
         return wanted.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
@@ -91,14 +98,15 @@ public final class LockedShare {
                 : Optional.empty();
     }
 
-    /// The minimum yields to a small share. It does not yield to the customer's earlier orders, which
-    /// could be cancelled afterwards.
+    /// The minimum yields to a small share. It does not yield to the customer's earlier orders,
+    /// which could be cancelled afterwards.
     private Optional<Refusal> whyTooFew(Map<SaleId, Integer> quantities) {
         int demanded = offer.first().plan().minimumBottles();
         if (demanded == 0) {
             return Optional.empty();
         }
-        int least = Math.min(demanded, open().mapToInt(it -> it.bottles(it.share().quantity())).sum());
+        int least =
+                Math.min(demanded, open().mapToInt(it -> it.bottles(it.share().quantity())).sum());
         return open().mapToInt(it -> it.bottles(it.unitsIn(quantities))).sum() < least
                 ? Optional.of(new Refusal.FewerThanTheMinimum(least))
                 : Optional.empty();
@@ -131,7 +139,9 @@ public final class LockedShare {
         if (part.last(it -> it.action() == Action.GRANTED).isPresent()) {
             return Optional.of(new Refusal.WishGranted());
         }
-        var refusal = whyNotOffered(List.of(part)).filter(it -> quantity > 0 || !(it instanceof Refusal.Ended));
+        var refusal =
+                whyNotOffered(List.of(part))
+                        .filter(it -> quantity > 0 || !(it instanceof Refusal.Ended));
         if (refusal.isEmpty() && part.share().wished() != quantity) {
             part.list.put(part.share().wishing(quantity));
             part.list.note(Action.WISHED, part.customer, quantity, null);
@@ -146,7 +156,8 @@ public final class LockedShare {
         }
         return some.stream().anyMatch(Part::isOpen)
                 ? Optional.empty()
-                : Optional.of(new Refusal.Ended(LockedSale.earlier(offer.first().plan().endsAt(), now)));
+                : Optional.of(
+                        new Refusal.Ended(LockedSale.earlier(offer.first().plan().endsAt(), now)));
     }
 
     private Stream<Part> open() {

@@ -1,11 +1,11 @@
 package com.winemall.order.sales.core;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.HashMap;
 import java.util.function.Function;
-import com.winemall.contracts.SaleId;
-import com.winemall.contracts.CustomerId;
 
 /// The shares of an allocation that one transaction has locked. Each rule sees what the rules
 /// before it have done, and the effects of all are stored together.

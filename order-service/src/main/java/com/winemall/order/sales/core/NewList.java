@@ -1,11 +1,12 @@
 package com.winemall.order.sales.core;
 
-import java.util.Optional;
+import com.winemall.contracts.CustomerId;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
-import com.winemall.contracts.CustomerId;
-import java.util.List;
+
 /// The merchant's list for an allocation, with a column for each wine.
 ///
 /// @param rows the units of each item, by customer, in the order in which wishes are granted
@@ -17,7 +18,9 @@ public record NewList(SequencedMap<CustomerId, List<Integer>> rows) {
         var items = offer.items();
         boolean isOver = items.stream().allMatch(LockedSale::isOver);
         var columns =
-                IntStream.range(0, items.size()).filter(i -> isOver || !items.get(i).isOver()).toArray();
+                IntStream.range(0, items.size())
+                        .filter(i -> isOver || !items.get(i).isOver())
+                        .toArray();
         for (int i : columns) {
             var refusal = items.get(i).list().whyNotReplacedBy(column(i));
             if (refusal.isPresent()) {

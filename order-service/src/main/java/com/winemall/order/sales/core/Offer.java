@@ -2,15 +2,15 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import java.util.Comparator;
-import java.util.List;
-import java.util.LinkedHashMap;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.TreeMap;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The wines that are sold together, on one page and in one order. Each is a [Sale] of its own, and
 /// all have the same kind, name, times and safeguards (ADR 91).
@@ -27,7 +27,8 @@ public record Offer(List<Sale> items) {
     /// Groups items into their offers, in the order in which these first occur.
     public static List<Offer> of(List<Sale> items) {
         var offers = new LinkedHashMap<SaleId, List<Sale>>();
-        items.forEach(it -> offers.computeIfAbsent(it.item().offerId(), _ -> new ArrayList<>()).add(it));
+        items.forEach(
+                it -> offers.computeIfAbsent(it.item().offerId(), _ -> new ArrayList<>()).add(it));
         return offers.values().stream().map(Offer::new).toList();
     }
 
@@ -35,7 +36,8 @@ public record Offer(List<Sale> items) {
     /// are sent, all customers get the same answer, so it does not tell who is on the list.
     public Refusal refusalWithoutShare(Instant now) {
         var plan = first().plan();
-        return items.stream().allMatch(it -> it.offers().sentAt() == null) && now.isBefore(plan.endsAt())
+        return items.stream().allMatch(it -> it.offers().sentAt() == null)
+                        && now.isBefore(plan.endsAt())
                 ? new Refusal.NotOpen(plan.startsAt())
                 : new Refusal.NoShare();
     }
@@ -54,7 +56,10 @@ public record Offer(List<Sale> items) {
     }
 
     public Sale itemAt(int position) {
-        return items.stream().filter(it -> it.item().position() == position).findAny().orElseThrow();
+        return items.stream()
+                .filter(it -> it.item().position() == position)
+                .findAny()
+                .orElseThrow();
     }
 
     public Sale item(SaleId id) {

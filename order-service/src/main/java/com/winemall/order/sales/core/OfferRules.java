@@ -13,7 +13,8 @@ public record OfferRules(LockedOffer offer) {
 
     /// @param plans one for each item that the offer is to have, in their order
     /// @param leftover of an item that gets a new wine
-    public Optional<Refusal> replan(List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
+    public Optional<Refusal> replan(
+            List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         var wines = offer.items().stream().map(it -> it.plan.productId()).toList();
         if (!wines.equals(plans.stream().map(SalePlan::productId).toList())) {
             var refusal = arrange(plans, leftover, staff);
@@ -24,7 +25,8 @@ public record OfferRules(LockedOffer offer) {
         Function<LockedSale, SalePlan> next = it -> plans.get(it.item.position());
         var changing = running();
         for (var it : offer.items()) {
-            if (!changing.contains(it) && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
+            if (!changing.contains(it)
+                    && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
                 return Refusal.wrongStatus("A wine that was called off cannot change");
             }
         }
@@ -42,7 +44,8 @@ public record OfferRules(LockedOffer offer) {
 
     /// Gives each plan an item. The first item stays, because the offer has its id; each other one
     /// stays with its wine, so that it keeps its earmarked units.
-    private Optional<Refusal> arrange(List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
+    private Optional<Refusal> arrange(
+            List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
             return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
         }
@@ -52,7 +55,8 @@ public record OfferRules(LockedOffer offer) {
                 return Optional.of(new Refusal.IsTransferTarget());
             }
             if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {
-                return Refusal.wrongStatus("Empty the list before another of its wines becomes the first one");
+                return Refusal.wrongStatus(
+                        "Empty the list before another of its wines becomes the first one");
             }
             first.leftover = leftover.apply(plans.getFirst());
         }
@@ -93,7 +97,9 @@ public record OfferRules(LockedOffer offer) {
     private LockedSale add(Sale.Item place, SalePlan plan, Leftover leftover) {
         var first = offer.first();
         var id = new SaleId(first.context.ids().get());
-        var added = offer.newItem(Sale.planned(id, place, first.stored().kind(), plan, leftover, first.now));
+        var added =
+                offer.newItem(
+                        Sale.planned(id, place, first.stored().kind(), plan, leftover, first.now));
         added.admission.planned();
         return added;
     }
@@ -103,7 +109,10 @@ public record OfferRules(LockedOffer offer) {
     }
 
     public Optional<Refusal> close() {
-        var refusal = offer.items().stream().flatMap(it -> it.admission.whyNotClosed().stream()).findFirst();
+        var refusal =
+                offer.items().stream()
+                        .flatMap(it -> it.admission.whyNotClosed().stream())
+                        .findFirst();
         if (refusal.isEmpty()) {
             var leading = running().getFirst();
             offer.items().forEach(LockedSale::close);
@@ -142,7 +151,8 @@ public record OfferRules(LockedOffer offer) {
     }
 
     /// Stops at the first refusal.
-    private Optional<Refusal> each(List<LockedSale> items, Function<LockedSale, Optional<Refusal>> rule) {
+    private Optional<Refusal> each(
+            List<LockedSale> items, Function<LockedSale, Optional<Refusal>> rule) {
         for (var item : items) {
             var refusal = rule.apply(item);
             if (refusal.isPresent()) {

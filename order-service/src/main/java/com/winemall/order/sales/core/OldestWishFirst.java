@@ -53,6 +53,11 @@ record OldestWishFirst(LockedSale sale) implements WishPolicy {
                         sale.plan.productId(), quantity, Objects.requireNonNull(sale.plan.price()));
         var terms = sale.current().terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL);
         return Order.ofSale(
-                id, wish.customerId(), List.of(line.from(sale.current().id())), terms, sale.context.orderTimes(), sale.now);
+                id,
+                wish.customerId(),
+                List.of(line.from(sale.current().id())),
+                terms,
+                sale.context.orderTimes(),
+                sale.now);
     }
 }

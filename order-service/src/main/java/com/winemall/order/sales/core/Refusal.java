@@ -1,8 +1,8 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.OrderId;
-import java.time.Instant;
 import com.winemall.contracts.ProductId;
+import java.time.Instant;
 import java.util.Optional;
 
 /// Why a rule of a sale has changed nothing.

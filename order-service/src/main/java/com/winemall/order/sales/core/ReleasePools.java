@@ -4,8 +4,8 @@ import com.winemall.contracts.SaleId;
 import java.time.Instant;
 
 /// The pools that admit the customers of releases (ADR 21). Changes take effect with the commit of
-/// the transaction that has locked the sale. The sale is always locked before its pool. An offer has one pool, and
-/// each method acts on the item that it is given.
+/// the transaction that has locked the sale. The sale is always locked before its pool. An offer
+/// has one pool, and each method acts on the item that it is given.
 public interface ReleasePools {
 
     /// Draws the secret of the release's lottery.

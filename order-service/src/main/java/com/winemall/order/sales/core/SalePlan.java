@@ -7,9 +7,9 @@ import com.winemall.settings.OfferedWay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant decides about a sale. An allocation has the defaults of the terms that only
@@ -102,8 +102,25 @@ public record SalePlan(
     }
 
     /// Returns the plan of another item of the same offer.
-    public SalePlan forWine(ProductId wine, int units, @Nullable Long unitPrice, int limit, List<Tier> ownTiers) {
-        return new SalePlan(name, wine, units, unitPrice, startsAt, endsAt, limit, waitingLine, arrivalsPerSecond, ownTiers, paymentWindow, safeguards, message, waysToPay, minimumBottles, ballot);
+    public SalePlan forWine(
+            ProductId wine, int units, @Nullable Long unitPrice, int limit, List<Tier> ownTiers) {
+        return new SalePlan(
+                name,
+                wine,
+                units,
+                unitPrice,
+                startsAt,
+                endsAt,
+                limit,
+                waitingLine,
+                arrivalsPerSecond,
+                ownTiers,
+                paymentWindow,
+                safeguards,
+                message,
+                waysToPay,
+                minimumBottles,
+                ballot);
     }
 
     /// Returns the shared terms of this plan with the wine and the numbers of another item. If the

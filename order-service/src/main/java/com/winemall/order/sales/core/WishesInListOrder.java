@@ -22,14 +22,15 @@ record WishesInListOrder(LockedSale sale, ListRules list) implements WishPolicy 
             var customer = share.customerId();
             if (share.wished() > 0
                     && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
-                list.mails().tell(ticket ->
-                        new QueueEvent.WishNotGranted(
-                                sale.offer.first().id,
-                                customer,
-                                ticket,
-                                sale.plan.name(),
-                                sale.now,
-                                sale.wine()));
+                list.mails()
+                        .tell(ticket ->
+                                new QueueEvent.WishNotGranted(
+                                        sale.offer.first().id,
+                                        customer,
+                                        ticket,
+                                        sale.plan.name(),
+                                        sale.now,
+                                        sale.wine()));
             }
         }
     }

@@ -45,7 +45,9 @@ record BeaconSettings(
             @DefaultValue("3") int period) {
 
         Chain {
-            if (!hash.matches("[0-9a-f]{64}") || !publicKey.matches("[0-9a-f]{192}") || period < 1) {
+            if (!hash.matches("[0-9a-f]{64}")
+                    || !publicKey.matches("[0-9a-f]{192}")
+                    || period < 1) {
                 throw new InvalidSetting(
                         "winemall.beacon.chain",
                         "is not a chain with the scheme " + DrandBeacon.SCHEME,

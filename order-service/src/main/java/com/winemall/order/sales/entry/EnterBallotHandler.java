@@ -41,7 +41,8 @@ public class EnterBallotHandler {
     private final PackSizes packSizes;
     private final Clock clock;
 
-    EnterBallotHandler(Ballots ballots, Sales sales, Buyers buyers, PackSizes packSizes, Clock clock) {
+    EnterBallotHandler(
+            Ballots ballots, Sales sales, Buyers buyers, PackSizes packSizes, Clock clock) {
         this.ballots = ballots;
         this.sales = sales;
         this.buyers = buyers;
@@ -68,7 +69,10 @@ public class EnterBallotHandler {
                 refusal = Optional.of(new Refusal.NoShare());
             }
             if (refusal.isEmpty()) {
-                var mailbox = request.mailbox() == null ? null : Lottery.hash(offer.id() + ":" + request.mailbox());
+                var mailbox =
+                        request.mailbox() == null
+                                ? null
+                                : Lottery.hash(offer.id() + ":" + request.mailbox());
                 accepted.put(entry.customerId(), new Ballots.Entrant(entry, mailbox));
             }
             answers.add(refusal);
@@ -79,7 +83,11 @@ public class EnterBallotHandler {
 
     public static BallotEntry entryOf(EnterSale request) {
         var offer = request.offer();
-        return BallotEntry.of(offer.id(), request.customerId(), offer.items().stream().map(request::quantityOf).toList(), request.acceptsFewer());
+        return BallotEntry.of(
+                offer.id(),
+                request.customerId(),
+                offer.items().stream().map(request::quantityOf).toList(),
+                request.acceptsFewer());
     }
 
     private static List<ProductId> winesOf(Offer offer) {
@@ -93,11 +101,14 @@ public class EnterBallotHandler {
         var customers = entries.stream().map(EnterSale::customerId).toList();
         var former = buyers.whoLeft(customers);
         Set<CustomerId> earlier =
-                safeguards.boughtBefore() == null ? Set.of() : buyers.whoBoughtBefore(offer.first().createdAt(), customers);
+                safeguards.boughtBefore() == null
+                        ? Set.of()
+                        : buyers.whoBoughtBefore(offer.first().createdAt(), customers);
         return it ->
                 it.period().includes(opensAt)
                         && !former.contains(it.customerId())
-                        && (safeguards.admitsAccount(it.confirmedAt()) || earlier.contains(it.customerId()));
+                        && (safeguards.admitsAccount(it.confirmedAt())
+                                || earlier.contains(it.customerId()));
     }
 
     public Optional<Refusal> withdraw(SaleId offer, CustomerId customer) {
@@ -109,7 +120,8 @@ public class EnterBallotHandler {
     }
 
     /// Excludes an entry, or takes that back.
-    public Optional<Refusal> setExcluded(SaleId offer, CustomerId customer, boolean isExcluded, String staff) {
+    public Optional<Refusal> setExcluded(
+            SaleId offer, CustomerId customer, boolean isExcluded, String staff) {
         var refusal = lock(offer).whyNoExclusions();
         if (refusal.isEmpty()) {
             ballots.exclude(offer, customer, isExcluded ? staff : null);
@@ -123,6 +135,9 @@ public class EnterBallotHandler {
 
     private BallotEntryRules lock(SaleId offer) {
         ballots.lockEntries(offer);
-        return new BallotEntryRules(sales.findOffer(offer).orElseThrow(), ballots.recordsOf(offer).progress(), clock.instant());
+        return new BallotEntryRules(
+                sales.findOffer(offer).orElseThrow(),
+                ballots.recordsOf(offer).progress(),
+                clock.instant());
     }
 }

@@ -5,10 +5,13 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Attempt;
 import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.PackSizes;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.starter.FreshIds;
 import java.time.Clock;
@@ -17,9 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import com.winemall.order.orders.PackSizes;
-import com.winemall.order.sales.core.Sale;
-import com.winemall.firstcome.pool.Admission;
 import org.springframework.stereotype.Component;
 
 /// Admits customers to releases. Eligibility is checked first, and Redis decides the rest. A
@@ -73,7 +73,8 @@ public class EnterReleaseHandler {
     private Predicate<EnterSale> forPool(List<EnterSale> entries) {
         var earlier = earlierBuyers(entries);
         return entry ->
-                isOpen(entry) && overUnknownLimit(entry).isEmpty()
+                isOpen(entry)
+                        && overUnknownLimit(entry).isEmpty()
                         && isEligible(entry)
                         && (isAccountAdmitted(entry) || earlier.contains(entry.customerId()));
     }
@@ -85,7 +86,9 @@ public class EnterReleaseHandler {
     /// The pool does not know the limit of a wine that has not joined it.
     private static Optional<AdmissionResult> overUnknownLimit(EnterSale entry) {
         return entry.offer().items().stream()
-                .filter(it -> it.status() != SaleStatus.OPEN && entry.quantityOf(it) > it.waves().perCustomer(entry.standing()))
+                .filter(it ->
+                        it.status() != SaleStatus.OPEN
+                                && entry.quantityOf(it) > it.waves().perCustomer(entry.standing()))
                 .findFirst()
                 .map(it -> new AdmissionResult.TooMany(it.waves().perCustomer(entry.standing())));
     }
@@ -146,7 +149,10 @@ public class EnterReleaseHandler {
                 entry.customerId().value(),
                 ids.next(),
                 entry.key(),
-                entry.offer().items().stream().filter(it -> minimum > 0 || entry.quantityOf(it) > 0).map(it -> line(entry, it)).toList(),
+                entry.offer().items().stream()
+                        .filter(it -> minimum > 0 || entry.quantityOf(it) > 0)
+                        .map(it -> line(entry, it))
+                        .toList(),
                 minimum,
                 entry.acceptsFewer(),
                 entry.ticket(),
@@ -155,7 +161,11 @@ public class EnterReleaseHandler {
     }
 
     private Arrival.Line line(EnterSale entry, Sale item) {
-        return new Arrival.Line(item.item().position(), entry.quantityOf(item), packSizes.of(item.plan().productId()), item.waves().of(entry.standing()));
+        return new Arrival.Line(
+                item.item().position(),
+                entry.quantityOf(item),
+                packSizes.of(item.plan().productId()),
+                item.waves().of(entry.standing()));
     }
 
     /// Returns the answer for the customer, and publishes it for the history of entries.
@@ -178,9 +188,7 @@ public class EnterReleaseHandler {
         return switch (admissions.status(entry.sale().id().value(), entry.customerId().value())) {
             case AdmissionResult.Admitted admitted
                     when entry.key().equals(admitted.admission().request()) ->
-                    asksFor(entry, admitted.lines())
-                            ? admitted
-                            : new AdmissionResult.KeyReused();
+                    asksFor(entry, admitted.lines()) ? admitted : new AdmissionResult.KeyReused();
             case AdmissionResult.NotReady notReady -> notReady;
             default -> new AdmissionResult.Closed();
         };
@@ -188,7 +196,11 @@ public class EnterReleaseHandler {
 
     private static boolean asksFor(EnterSale entry, List<Admission> lines) {
         return (entry.acceptsFewer() || lines.size() == entry.quantities().size())
-                && lines.stream().allMatch(it -> it.answers(entry.quantityOf(entry.offer().itemAt(it.item())), entry.acceptsFewer()));
+                && lines.stream()
+                        .allMatch(it ->
+                                it.answers(
+                                        entry.quantityOf(entry.offer().itemAt(it.item())),
+                                        entry.acceptsFewer()));
     }
 
     private EntryDecided result(

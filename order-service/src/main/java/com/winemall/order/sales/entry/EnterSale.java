@@ -1,13 +1,13 @@
 package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Standing;
 import com.winemall.tokens.AccountPeriod;
 import java.time.Instant;
-import com.winemall.order.sales.core.Offer;
 import java.util.Map;
-import com.winemall.contracts.SaleId;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's request for units of an offer.

@@ -100,7 +100,8 @@ public class EntryHistory implements KeepsRows {
                 .single();
     }
 
-    /// Customers whose bottles of one item are set aside and not paid for, in the order of their numbers.
+    /// Customers whose bottles of one item are set aside and not paid for, in the order of their
+    /// numbers.
     ///
     /// @param paging its `after` is the id of a holder's order
     public List<Holder> holders(SaleId event, Paging paging) {

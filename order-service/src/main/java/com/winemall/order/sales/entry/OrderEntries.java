@@ -63,9 +63,11 @@ class OrderEntries implements OrderBatchListener {
     }
 
     private static Map<UUID, Integer> unitsKept(Order order) {
-        return order.lines().stream().collect(Collectors.toMap(
-                line -> Objects.requireNonNull(order.itemOf(line)).value(),
-                line -> Objects.requireNonNull(order.unitsKept(line))));
+        return order.lines().stream()
+                .collect(
+                        Collectors.toMap(
+                                line -> Objects.requireNonNull(order.itemOf(line)).value(),
+                                line -> Objects.requireNonNull(order.unitsKept(line))));
     }
 
     /// An order that has written off units keeps its admission, which is reduced to these units.

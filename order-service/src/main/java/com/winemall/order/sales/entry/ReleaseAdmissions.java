@@ -9,6 +9,7 @@ import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.order.live.CustomerUpdate;
@@ -31,18 +32,17 @@ import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import com.winemall.firstcome.pool.ItemKey;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import java.util.function.BinaryOperator;
 import org.springframework.stereotype.Component;
 
 /// Places an order for each admission to a release, in the transaction that stores the admission.
@@ -107,7 +107,10 @@ class ReleaseAdmissions implements PoolOwner {
                         .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
         var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
         var now = clock.instant();
-        orders.place(Admission.byReference(admissions).stream().map(lines -> order(lines, now)).toList());
+        orders.place(
+                Admission.byReference(admissions).stream()
+                        .map(lines -> order(lines, now))
+                        .toList());
         // Only customers from the queue are notified. The others were admitted at once, and got the
         // result in the HTTP response.
         var served = admissions.stream().filter(Admission::fromQueue).toList();
@@ -152,7 +155,12 @@ class ReleaseAdmissions implements PoolOwner {
             lostOrders.cancel(
                     new OrderId(admission.reference()),
                     new CustomerId(admission.person()),
-                    lines.stream().map(it -> new OrderLine(releaseOf(it.itemKey()).plan().productId(), it.quantity())).toList(),
+                    lines.stream()
+                            .map(it ->
+                                    new OrderLine(
+                                            releaseOf(it.itemKey()).plan().productId(),
+                                            it.quantity()))
+                            .toList(),
                     null,
                     TEXTS.forUnknownReader(shop.get(), "release.placeLost"));
         }
@@ -162,8 +170,15 @@ class ReleaseAdmissions implements PoolOwner {
     @Override
     public void joined(List<QueuePosition> people) {
         var now = clock.instant();
-        var best = people.stream().collect(Collectors.toMap(it -> List.of(it.poolId(), it.person()), it -> it,
-                BinaryOperator.minBy(Comparator.comparingLong(QueuePosition::position)), LinkedHashMap::new));
+        var best =
+                people.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        it -> List.of(it.poolId(), it.person()),
+                                        it -> it,
+                                        BinaryOperator.minBy(
+                                                Comparator.comparingLong(QueuePosition::position)),
+                                        LinkedHashMap::new));
         outbox.addAfterRush(
                 best.values().stream()
                         .map(it ->
@@ -189,12 +204,25 @@ class ReleaseAdmissions implements PoolOwner {
                 admissions.stream()
                         .map(Admission::itemKey)
                         .distinct()
-                        .filter(it -> sales.findOffer(new SaleId(it.poolId())).orElseThrow().itemAt(it.item()).cancellation() != null)
+                        .filter(it ->
+                                sales.findOffer(new SaleId(it.poolId()))
+                                                .orElseThrow()
+                                                .itemAt(it.item())
+                                                .cancellation()
+                                        != null)
                         .collect(Collectors.toSet());
-        var byCustomer = admissions.stream()
-                .filter(it -> !cancelled.contains(it.itemKey()))
-                .collect(Collectors.groupingBy(it -> List.of(it.poolId(), it.person()), LinkedHashMap::new, Collectors.toList()));
-        outbox.add(byCustomer.values().stream().map(places -> SaleChanges.outgoing(closed(places, now))).toList());
+        var byCustomer =
+                admissions.stream()
+                        .filter(it -> !cancelled.contains(it.itemKey()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> List.of(it.poolId(), it.person()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        outbox.add(
+                byCustomer.values().stream()
+                        .map(places -> SaleChanges.outgoing(closed(places, now)))
+                        .toList());
         left(admissions);
     }
 
@@ -202,8 +230,13 @@ class ReleaseAdmissions implements PoolOwner {
     private QueueClosed closed(List<Admission> places, Instant now) {
         var first = places.getFirst();
         var release = releaseOf(first.itemKey());
-        return new QueueClosed(new SaleId(first.poolId()), new CustomerId(first.person()), first.ticket(),
-                release.plan().name(), now, places.size() == 1 ? release.wine() : null);
+        return new QueueClosed(
+                new SaleId(first.poolId()),
+                new CustomerId(first.person()),
+                first.ticket(),
+                release.plan().name(),
+                now,
+                places.size() == 1 ? release.wine() : null);
     }
 
     private Sale releaseOf(ItemKey item) {
@@ -212,7 +245,10 @@ class ReleaseAdmissions implements PoolOwner {
 
     @Override
     public void left(List<Admission> admissions) {
-        tell(admissions.stream().filter(it -> hasOneWine(it.poolId())).toList(), "LEFT", clock.instant());
+        tell(
+                admissions.stream().filter(it -> hasOneWine(it.poolId())).toList(),
+                "LEFT",
+                clock.instant());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.entry;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
@@ -11,17 +12,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
-import java.util.Set;
-import java.util.HashSet;
-import com.winemall.contracts.CustomerId;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Orders units of customers' shares. All customers of an allocation get their offers at once, so
@@ -81,7 +81,9 @@ public class TakeSharesHandler implements CommitOwner {
         Set<CustomerId> listed = new HashSet<>();
         for (var item : entries.getFirst().offer().items()) {
             if (listed.size() < customers.size()) {
-                customers.stream().filter(sales.holdingsOf(item.id(), customers)::include).forEach(listed::add);
+                customers.stream()
+                        .filter(sales.holdingsOf(item.id(), customers)::include)
+                        .forEach(listed::add);
             }
         }
         if (listed.isEmpty()) {

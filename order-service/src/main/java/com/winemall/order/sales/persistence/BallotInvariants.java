@@ -32,7 +32,8 @@ class BallotInvariants {
                 where not exists (select from ballot_entry entry
                                   where entry.offer_id = win.offer_id and entry.customer_id = win.customer_id
                                     and not withdrawn and excluded_by is null)
-                """.formatted(JdbcBallotRecords.UNITS_ORDERED));
+                """
+                        .formatted(JdbcBallotRecords.UNITS_ORDERED));
     }
 
     @Bean

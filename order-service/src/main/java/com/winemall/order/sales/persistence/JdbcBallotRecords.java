@@ -2,6 +2,7 @@ package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
+
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
@@ -29,8 +30,10 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     static final JsonMapper JSON = JsonMapper.builder().build();
 
-    static final String ENTRIES = "select customer_id, person, units, accepts_fewer, excluded_by from ballot_entry ";
-    static final String LOTS = "select sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id from ballot_lot ";
+    static final String ENTRIES =
+            "select customer_id, person, units, accepts_fewer, excluded_by from ballot_entry ";
+    static final String LOTS =
+            "select sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id from ballot_lot ";
 
     /// The units that the order of a lot keeps from other lots; null without an order.
     static final String UNITS_ORDERED =
@@ -81,10 +84,11 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     @Override
     public List<BallotEntry> entries(String afterPerson, int max) {
         return alongIndex(
-                sql(ENTRIES + """
-                where offer_id = :offer and person > :after and not withdrawn
-                order by person limit :max
-                """)
+                sql(ENTRIES
+                                + """
+                                where offer_id = :offer and person > :after and not withdrawn
+                                order by person limit :max
+                                """)
                         .param("after", afterPerson)
                         .param("max", max)
                         .query(JdbcBallotRecords::entry));
@@ -146,20 +150,27 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     @Override
     public List<BallotLot> lots(SaleId item, String afterScore, int max) {
-        return alongIndex(lotsOf(item, "score > :after order by score", max).param("after", afterScore).query(JdbcBallotRecords::lot));
+        return alongIndex(
+                lotsOf(item, "score > :after order by score", max)
+                        .param("after", afterScore)
+                        .query(JdbcBallotRecords::lot));
     }
 
     @Override
     public List<BallotLot> waitingLots(SaleId item, int free, int max) {
         return alongIndex(
-                lotsOf(item, "granted = 0 and not passed and (accepts_fewer or units <= :free) order by score", max)
+                lotsOf(
+                                item,
+                                "granted = 0 and not passed and (accepts_fewer or units <= :free) order by score",
+                                max)
                         .param("free", free)
                         .query(JdbcBallotRecords::lot));
     }
 
     @Override
     public List<BallotLot> grantedTo(Collection<CustomerId> customers) {
-        return sql(LOTS + "where offer_id = :offer and granted > 0 and customer_id = any(:customers::uuid[])")
+        return sql(LOTS
+                        + "where offer_id = :offer and granted > 0 and customer_id = any(:customers::uuid[])")
                 .param("customers", texts(customers, CustomerId::value))
                 .query(JdbcBallotRecords::lot)
                 .list();
@@ -167,7 +178,10 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     @Override
     public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
-        return lotsOf(item, "offer_id = :offer and granted > 0 and order_id is null order by place desc", max)
+        return lotsOf(
+                        item,
+                        "offer_id = :offer and granted > 0 and order_id is null order by place desc",
+                        max)
                 .query(JdbcBallotRecords::lot)
                 .list();
     }
@@ -191,7 +205,8 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
                coalesce(sum(granted) filter (where order_id is null), 0)::integer as awaiting_orders
         from ballot_lot lot
         where offer_id = :offer and sale_id = :item and granted > 0
-        """.formatted(UNITS_ORDERED))
+        """
+                        .formatted(UNITS_ORDERED))
                 .param("item", item.value())
                 .query(Claims.class)
                 .single();

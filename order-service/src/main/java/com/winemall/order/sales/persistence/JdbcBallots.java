@@ -2,6 +2,7 @@ package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
+
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.postgres.Lotteries;
@@ -67,7 +68,8 @@ class JdbcBallots implements Ballots {
 
     @Override
     public Map<SaleId, BallotTerms> awaitingBeacon(Instant now) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select sale.id, ballot_terms from ballot join sale on sale.id = ballot.offer_id
                         where step = 'LISTED' and deleted_at is null
@@ -75,7 +77,11 @@ class JdbcBallots implements Ballots {
                           and ballot_terms ->> 'beacon' is not null and progress ->> 'beacon' is null
                         """)
                 .param("now", utc(now))
-                .query((row, _) -> Map.entry(new SaleId(row.getObject("id", UUID.class)), JdbcBallotRecords.JSON.readValue(row.getString("ballot_terms"), BallotTerms.class)))
+                .query((row, _) ->
+                        Map.entry(
+                                new SaleId(row.getObject("id", UUID.class)),
+                                JdbcBallotRecords.JSON.readValue(
+                                        row.getString("ballot_terms"), BallotTerms.class)))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -107,22 +113,30 @@ class JdbcBallots implements Ballots {
 
     @Override
     public void exclude(SaleId offer, CustomerId customer, @Nullable String staff) {
-        ofCustomer("update ballot_entry set excluded_by = :staff", offer, customer).param("staff", staff).update();
+        ofCustomer("update ballot_entry set excluded_by = :staff", offer, customer)
+                .param("staff", staff)
+                .update();
     }
 
     @Override
     public Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer) {
-        return jdbc.sql(JdbcBallotRecords.ENTRIES + "where offer_id = ? and customer_id = ? and not withdrawn").params(offer.value(), customer.value())
+        return jdbc.sql(
+                        JdbcBallotRecords.ENTRIES
+                                + "where offer_id = ? and customer_id = ? and not withdrawn")
+                .params(offer.value(), customer.value())
                 .query(JdbcBallotRecords::entry)
                 .optional();
     }
 
     @Override
     public List<BallotLot> lotsOf(SaleId offer, CustomerId customer) {
-        return ofCustomer(JdbcBallotRecords.LOTS, offer, customer).query(JdbcBallotRecords::lot).list();
+        return ofCustomer(JdbcBallotRecords.LOTS, offer, customer)
+                .query(JdbcBallotRecords::lot)
+                .list();
     }
 
-    private JdbcClient.StatementSpec ofCustomer(String statement, SaleId offer, CustomerId customer) {
+    private JdbcClient.StatementSpec ofCustomer(
+            String statement, SaleId offer, CustomerId customer) {
         return jdbc.sql(statement + " where offer_id = :offer and customer_id = :customer")
                 .param("offer", offer.value())
                 .param("customer", customer.value());
@@ -130,7 +144,8 @@ class JdbcBallots implements Ballots {
 
     @Override
     public int countEntries(SaleId offer) {
-        return jdbc.sql("select count(*) from ballot_entry where offer_id = :offer and not withdrawn")
+        return jdbc.sql(
+                        "select count(*) from ballot_entry where offer_id = :offer and not withdrawn")
                 .param("offer", offer.value())
                 .query(Integer.class)
                 .single();
@@ -138,7 +153,8 @@ class JdbcBallots implements Ballots {
 
     @Override
     public Optional<byte[]> part(SaleId offer, BallotFile.Kind file, int number) {
-        return jdbc.sql("select lines from ballot_file where offer_id = :offer and file = :file and part = :part")
+        return jdbc.sql(
+                        "select lines from ballot_file where offer_id = :offer and file = :file and part = :part")
                 .param("offer", offer.value())
                 .param("file", file.name())
                 .param("part", number)

@@ -3,6 +3,7 @@ package com.winemall.order.sales.persistence;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.BallotRecords;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
@@ -13,10 +14,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import com.winemall.order.sales.core.BallotRecords;
 
 /// What the tables of this module, and the view `sale_order`, have about one sale.
-record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes, BallotRecords ballot)
+record JdbcSaleRecords(
+        SaleId id,
+        JdbcClient jdbc,
+        JdbcAllocations allocations,
+        JdbcWishes wishes,
+        BallotRecords ballot)
         implements SaleRecords {
 
     /// The orders of the sale, with those that staff have granted for its wishes.
@@ -102,10 +107,13 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
                 "select exists (select from sale_order where sale_id = :id and is_undecided)");
     }
 
-    /// The order is random, so that orders which have to wait do not keep the others from their turn.
+    /// The order is random, so that orders which have to wait do not keep the others from their
+    /// turn.
     @Override
     public Set<OrderId> cancellableOrders(int max) {
-        return sql("select id " + ORDERS + "and is_cancellable and quantity > 0 order by random() limit :max")
+        return sql("select id "
+                        + ORDERS
+                        + "and is_cancellable and quantity > 0 order by random() limit :max")
                 .param("max", max)
                 .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
                 .set();
@@ -118,14 +126,16 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
 
     /// An order that has lost its lines of these items counts as cancelled.
     static OrderCounts orderCounts(JdbcClient jdbc, List<SaleId> items) {
-        return jdbc.sql("""
-        select count(*) filter (where has_lines and not is_ended and not has_left) as open,
-               count(*) filter (where is_cancelled or not has_lines) as cancelled,
-               coalesce(array_agg(id order by id) filter (where has_lines and has_left), '{}') as sent
-        from (select id, is_ended, has_left, is_cancelled, sum(quantity) > 0 as has_lines
-              %s
-              group by id, is_ended, has_left, is_cancelled) as counted
-        """.formatted(ORDERS))
+        return jdbc.sql(
+                        """
+                        select count(*) filter (where has_lines and not is_ended and not has_left) as open,
+                               count(*) filter (where is_cancelled or not has_lines) as cancelled,
+                               coalesce(array_agg(id order by id) filter (where has_lines and has_left), '{}') as sent
+                        from (select id, is_ended, has_left, is_cancelled, sum(quantity) > 0 as has_lines
+                              %s
+                              group by id, is_ended, has_left, is_cancelled) as counted
+                        """
+                                .formatted(ORDERS))
                 .param("id", items.stream().map(SaleId::value).toList())
                 .query((row, _) ->
                         new OrderCounts(

@@ -164,7 +164,8 @@ class JdbcSales implements Sales {
     private final JdbcWishes wishes;
     private final JdbcBallots ballots;
 
-    JdbcSales(JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes, JdbcBallots ballots) {
+    JdbcSales(
+            JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes, JdbcBallots ballots) {
         this.jdbc = jdbc;
         this.allocations = allocations;
         this.wishes = wishes;
@@ -252,7 +253,8 @@ class JdbcSales implements Sales {
     public Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers) {
         lockList(jdbc, "pg_advisory_xact_lock_shared", id);
         var offer = findOffer(id);
-        offer.ifPresent(it -> it.items().forEach(item -> allocations.lockShares(item.id(), customers)));
+        offer.ifPresent(
+                it -> it.items().forEach(item -> allocations.lockShares(item.id(), customers)));
         return offer;
     }
 

@@ -47,7 +47,8 @@ class RelatedEntryController {
         var page =
                 IntStream.range(0, groups.size())
                         .boxed()
-                        .flatMap(i -> groups.get(i).members().stream().map(it -> new InGroup(i, it)))
+                        .flatMap(
+                                i -> groups.get(i).members().stream().map(it -> new InGroup(i, it)))
                         .skip(paging.offset())
                         .limit(paging.size())
                         .toList();

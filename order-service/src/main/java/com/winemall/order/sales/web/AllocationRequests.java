@@ -8,25 +8,25 @@ import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Placing;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.entry.TakeSharesHandler;
+import com.winemall.order.sales.web.EntryView.EntryItem;
 import com.winemall.starter.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.springframework.http.ResponseEntity;
-import com.winemall.order.sales.web.EntryView.EntryItem;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.stream.IntStream;
-import com.winemall.order.sales.core.Offer;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /// A customer's requests to an allocation. Each locks only the customer's own share.
@@ -59,7 +59,8 @@ class AllocationRequests implements CustomerRequests {
     List<Decision> enter(List<EnterSale> entries) {
         var placings = taking.handleAll(entries);
         return IntStream.range(0, entries.size())
-                .<Decision>mapToObj(i -> new Decision.Answer(() -> answer(entries.get(i), placings.get(i))))
+                .<Decision>mapToObj(
+                        i -> new Decision.Answer(() -> answer(entries.get(i), placings.get(i))))
                 .toList();
     }
 
@@ -68,7 +69,11 @@ class AllocationRequests implements CustomerRequests {
         var items =
                 entry.offer().items().stream()
                         .filter(it -> entry.quantityOf(it) > 0)
-                        .map(it -> EntryItem.of(it.plan().productId(), entry.quantityOf(it), draw.orderId()))
+                        .map(it ->
+                                EntryItem.of(
+                                        it.plan().productId(),
+                                        entry.quantityOf(it),
+                                        draw.orderId()))
                         .toList();
         return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                 .body(EntryView.of(draw).with(items, null));
@@ -84,7 +89,9 @@ class AllocationRequests implements CustomerRequests {
                     .last(caller.id(), it -> it.isLive() && it.quantity() > 0)
                     .ifPresent(draw -> {
                         draws.add(draw);
-                        items.add(EntryItem.of(item.plan().productId(), draw.quantity(), draw.orderId()));
+                        items.add(
+                                EntryItem.of(
+                                        item.plan().productId(), draw.quantity(), draw.orderId()));
                     });
         }
         return draws.stream()

@@ -5,6 +5,8 @@ import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -12,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import com.winemall.starter.web.InvalidField;
-import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /// The terms of a ballot as staff enter them.

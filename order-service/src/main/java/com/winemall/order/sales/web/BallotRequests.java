@@ -1,9 +1,8 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.firstcome.batches.EntryApi.Decision;
-import com.winemall.order.sales.web.EntryView.EntryItem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.core.Ballot;
@@ -15,6 +14,7 @@ import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.order.sales.entry.EnterSale;
+import com.winemall.order.sales.web.EntryView.EntryItem;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.util.Comparator;
@@ -35,7 +35,12 @@ class BallotRequests implements CustomerRequests {
     private final SaleViews views;
     private final AdmissionReceipts receipts;
 
-    BallotRequests(EnterBallotHandler entering, Ballots ballots, KnownSales known, SaleViews views, AdmissionReceipts receipts) {
+    BallotRequests(
+            EnterBallotHandler entering,
+            Ballots ballots,
+            KnownSales known,
+            SaleViews views,
+            AdmissionReceipts receipts) {
         this.entering = entering;
         this.ballots = ballots;
         this.known = known;
@@ -46,17 +51,26 @@ class BallotRequests implements CustomerRequests {
     List<Decision> enter(List<EnterSale> entries) {
         var refusals = entering.handleAll(entries);
         return IntStream.range(0, entries.size())
-                .<Decision>mapToObj(i -> new Decision.Answer(() -> {
-                    var request = entries.get(i);
-                    refusals.get(i).ifPresent(why -> refuse(request.sale(), why));
-                    return ResponseEntity.accepted().body(view(request.offer(), EnterBallotHandler.entryOf(request), Ballot.NEW));
-                }))
+                .<Decision>mapToObj(i ->
+                        new Decision.Answer(() -> {
+                            var request = entries.get(i);
+                            refusals.get(i).ifPresent(why -> refuse(request.sale(), why));
+                            return ResponseEntity.accepted()
+                                    .body(
+                                            view(
+                                                    request.offer(),
+                                                    EnterBallotHandler.entryOf(request),
+                                                    Ballot.NEW));
+                        }))
                 .toList();
     }
 
     @Override
     public EntryView entryOf(Sale ballot, Caller caller) {
-        return view(known.offer(ballot.id().value()), stored(ballot, caller.id()), ballots.recordsOf(ballot.id()).progress());
+        return view(
+                known.offer(ballot.id().value()),
+                stored(ballot, caller.id()),
+                ballots.recordsOf(ballot.id()).progress());
     }
 
     String receiptOf(Sale ballot, Caller caller) {
@@ -66,19 +80,29 @@ class BallotRequests implements CustomerRequests {
     /// @throws ProblemException if the customer has no entry
     BallotEntry stored(Sale ballot, CustomerId customer) {
         return ballots.entryOf(ballot.id(), customer)
-                .orElseThrow(() -> new ProblemException(SaleProblem.ENTRY_NOT_FOUND, "The entry does not exist, or was withdrawn"));
+                .orElseThrow(() ->
+                        new ProblemException(
+                                SaleProblem.ENTRY_NOT_FOUND,
+                                "The entry does not exist, or was withdrawn"));
     }
 
     /// An exclusion is shown once it is final.
     private EntryView view(Offer offer, BallotEntry entry, Ballot progress) {
-        List<BallotLot> lots = progress.hasBeenDrawn() ? ballots.lotsOf(offer.id(), entry.customerId()) : List.of();
+        List<BallotLot> lots =
+                progress.hasBeenDrawn()
+                        ? ballots.lotsOf(offer.id(), entry.customerId())
+                        : List.of();
         var items =
                 IntStream.range(0, entry.units().size())
                         .filter(i -> entry.units().get(i) > 0)
                         .mapToObj(i -> item(offer.items().get(i), entry.units().get(i), lots))
                         .toList();
-        var newest = lots.stream().flatMap(it -> Stream.ofNullable(it.orderId())).max(Comparator.comparing(OrderId::value));
-        var withoutOrder = progress.hasBeenDrawn() ? EntryView.Outcome.WAITING : EntryView.Outcome.IN_LOTTERY;
+        var newest =
+                lots.stream()
+                        .flatMap(it -> Stream.ofNullable(it.orderId()))
+                        .max(Comparator.comparing(OrderId::value));
+        var withoutOrder =
+                progress.hasBeenDrawn() ? EntryView.Outcome.WAITING : EntryView.Outcome.IN_LOTTERY;
         return new EntryView(
                 newest.isPresent() ? EntryView.Outcome.ADMITTED : withoutOrder,
                 newest.orElse(null),
@@ -98,13 +122,25 @@ class BallotRequests implements CustomerRequests {
         var wine = item.plan().productId();
         return lots.stream()
                 .filter(it -> it.itemId().equals(item.id()))
-                .map(it -> new EntryItem(wine, units, null, it.place(), it.orderId() == null ? 0 : it.granted(), it.orderId()))
+                .map(it ->
+                        new EntryItem(
+                                wine,
+                                units,
+                                null,
+                                it.place(),
+                                it.orderId() == null ? 0 : it.granted(),
+                                it.orderId()))
                 .findAny()
                 .orElseGet(() -> EntryItem.of(wine, units, null));
     }
 
     private String receipt(Offer offer, BallotEntry entry) {
-        return receipts.ballotReceipt(offer.id().value(), entry.customerId().value(), BallotTerms.of(offer).drawAt(), entry.units(), entry.acceptsFewer());
+        return receipts.ballotReceipt(
+                offer.id().value(),
+                entry.customerId().value(),
+                BallotTerms.of(offer).drawAt(),
+                entry.units(),
+                entry.acceptsFewer());
     }
 
     @Override
@@ -130,9 +166,14 @@ class BallotRequests implements CustomerRequests {
     void refuse(Sale ballot, Refusal why) {
         throw switch (why) {
             case Refusal.NotOpen(var startsAt) ->
-                    new ProblemException(SaleProblem.EVENT_NOT_OPEN, "The ballot takes no entries for one of these wines yet", Map.of("startsAt", startsAt));
+                    new ProblemException(
+                            SaleProblem.EVENT_NOT_OPEN,
+                            "The ballot takes no entries for one of these wines yet",
+                            Map.of("startsAt", startsAt));
             case Refusal.Ended _ ->
-                    new ProblemException(SaleProblem.EVENT_CLOSED, "The time for entries has ended, or one of these wines was called off");
+                    new ProblemException(
+                            SaleProblem.EVENT_CLOSED,
+                            "The time for entries has ended, or one of these wines was called off");
             case Refusal.NoShare _ -> SaleEntries.ineligible();
             default -> views.problem(ballot, why);
         };

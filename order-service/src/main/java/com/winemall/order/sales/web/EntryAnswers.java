@@ -5,20 +5,20 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Standing;
+import com.winemall.order.sales.web.EntryView.EntryItem;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.ResponseEntity;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.web.EntryView.EntryItem;
-import java.util.List;
-import java.util.ArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /// What customers are told about their entries.
@@ -38,8 +38,7 @@ class EntryAnswers {
             case AdmissionResult.Admitted it ->
                     ResponseEntity.created(URI.create("/api/orders/" + it.admission().reference()))
                             .body(admitted(offer, it));
-            case AdmissionResult.Waiting it ->
-                    ResponseEntity.accepted().body(waiting(offer, it));
+            case AdmissionResult.Waiting it -> ResponseEntity.accepted().body(waiting(offer, it));
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) -> {
                 var view = EntryView.queued(position, ticket, wait);
                 yield ResponseEntity.accepted()
@@ -52,7 +51,10 @@ class EntryAnswers {
                     throw new ProblemException(
                             SaleProblem.ALREADY_ENTERED,
                             "The limit is %d per customer"
-                                    .formatted(offer.itemAt(admission.item()).waves().perCustomer(standing)),
+                                    .formatted(
+                                            offer.itemAt(admission.item())
+                                                    .waves()
+                                                    .perCustomer(standing)),
                             Map.of("orderId", admission.reference()));
             case AdmissionResult.SoldOut _ ->
                     throw new ProblemException(
@@ -74,7 +76,8 @@ class EntryAnswers {
                             "The event ended at " + release.plan().endsAt());
             case AdmissionResult.TooMany(var perPerson) ->
                     throw ProblemException.invalid("quantity", "must be at most " + perPerson);
-            case AdmissionResult.BelowMinimum(var bottles) -> throw SaleProblem.belowMinimum(bottles);
+            case AdmissionResult.BelowMinimum(var bottles) ->
+                    throw SaleProblem.belowMinimum(bottles);
             case AdmissionResult.KeyReused _ ->
                     throw new ProblemException(
                             CommonProblem.IDEMPOTENCY_KEY_REUSED,
@@ -89,26 +92,44 @@ class EntryAnswers {
 
     EntryView admitted(Offer offer, AdmissionResult.Admitted admitted) {
         var order = new OrderId(admitted.admission().reference());
-        var units = admitted.lines().stream().collect(Collectors.toMap(Admission::item, Admission::quantity));
-        return EntryView.admitted(order, Objects.requireNonNull(admitted.admission().number()), receipts.receipt(admitted.lines()))
+        var units =
+                admitted.lines().stream()
+                        .collect(Collectors.toMap(Admission::item, Admission::quantity));
+        return EntryView.admitted(
+                        order,
+                        Objects.requireNonNull(admitted.admission().number()),
+                        receipts.receipt(admitted.lines()))
                 .with(items(offer, units, admitted.positions(), order), null);
     }
 
     EntryView waiting(Offer offer, AdmissionResult.Waiting waiting) {
-        return EntryView.waiting(waiting.position()).with(items(offer, Map.of(), waiting.positions(), null), null);
+        return EntryView.waiting(waiting.position())
+                .with(items(offer, Map.of(), waiting.positions(), null), null);
     }
 
     EntryView inLottery(Offer offer, Lot lot) {
-        return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot)).with(items(offer, lot.units(), Map.of(), null), lot.acceptsFewer());
+        return EntryView.inLottery(lot.drawAt(), receipts.receipt(lot))
+                .with(items(offer, lot.units(), Map.of(), null), lot.acceptsFewer());
     }
 
-    private static List<EntryItem> items(Offer offer, Map<Integer, Integer> units, Map<Integer, Long> positions, @Nullable OrderId order) {
+    private static List<EntryItem> items(
+            Offer offer,
+            Map<Integer, Integer> units,
+            Map<Integer, Long> positions,
+            @Nullable OrderId order) {
         List<EntryItem> items = new ArrayList<>();
         for (var sale : offer.items()) {
             int quantity = units.getOrDefault(sale.item().position(), 0);
             var position = positions.get(sale.item().position());
             if (quantity > 0 || position != null) {
-                items.add(new EntryItem(sale.plan().productId(), quantity, position, null, null, quantity > 0 ? order : null));
+                items.add(
+                        new EntryItem(
+                                sale.plan().productId(),
+                                quantity,
+                                position,
+                                null,
+                                null,
+                                quantity > 0 ? order : null));
             }
         }
         return items;

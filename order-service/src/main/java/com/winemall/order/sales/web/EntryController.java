@@ -1,8 +1,10 @@
 package com.winemall.order.sales.web;
 
+import com.winemall.contracts.ProductId;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -10,6 +12,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -21,11 +24,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
-import com.winemall.contracts.ProductId;
-import java.util.List;
 import org.springframework.web.bind.annotation.RequestParam;
-import com.winemall.starter.web.ProblemException;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// A customer's entry to a sale. The gateway sends all new entries in batches to
@@ -76,7 +76,10 @@ class EntryController {
     @Operation(summary = "Leave the queue, the waiting room or the lottery of a sale event")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void leave(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+    void leave(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId) {
         var sale = KnownSales.itemOf(known.offer(id), productId);
         if (productId == null) {
             requests.of(sale).leave(sale, caller);
@@ -88,8 +91,14 @@ class EntryController {
     @Operation(summary = "Get the customer's entry in a sale event")
     @GetMapping("/me")
     @ApiResponse(responseCode = "200", description = "OK", useReturnTypeSchema = true)
-    @ApiResponse(responseCode = "204", description = "No entry, if it is optional", content = @Content)
-    ResponseEntity<EntryView> mine(Caller caller, @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean optional) {
+    @ApiResponse(
+            responseCode = "204",
+            description = "No entry, if it is optional",
+            content = @Content)
+    ResponseEntity<EntryView> mine(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(defaultValue = "false") boolean optional) {
         var sale = known.get(id);
         try {
             return ResponseEntity.ok(requests.of(sale).entryOf(sale, caller));

@@ -1,10 +1,10 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.Draw;
 import java.time.Duration;
 import java.time.Instant;
-import com.winemall.contracts.ProductId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,8 @@ record EntryView(
 
     /// One wine of an entry.
     ///
-    /// @param quantity the admitted units, or those that a lot asks for; 0 while the customer only waits
+    /// @param quantity the admitted units, or those that a lot asks for; 0 while the customer only
+    ///   waits
     /// @param position in the queue of this wine
     /// @param place of the lot in a ballot's draw of this wine, from 1
     /// @param won the units that the lot has won in a ballot
@@ -55,7 +56,18 @@ record EntryView(
 
     EntryView with(List<EntryItem> wines, @Nullable Boolean takesFewer) {
         return new EntryView(
-                outcome, orderId, number, receipt, position, ticket, retryAfter, drawAt, lotReceipt, wines, takesFewer, excluded);
+                outcome,
+                orderId,
+                number,
+                receipt,
+                position,
+                ticket,
+                retryAfter,
+                drawAt,
+                lotReceipt,
+                wines,
+                takesFewer,
+                excluded);
     }
 
     enum Outcome {
@@ -70,27 +82,83 @@ record EntryView(
 
     static EntryView admitted(OrderId orderId, long number, String receipt) {
         return new EntryView(
-                Outcome.ADMITTED, orderId, number, receipt, null, null, null, null, null, null, null, null);
+                Outcome.ADMITTED,
+                orderId,
+                number,
+                receipt,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /// Shows an order of an allocation. It has no number and no receipt, because the order of
     /// arrival does not matter in an allocation.
     static EntryView of(Draw draw) {
         return new EntryView(
-                Outcome.ADMITTED, draw.orderId(), null, null, null, null, null, null, null, null, null, null);
+                Outcome.ADMITTED,
+                draw.orderId(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     static EntryView waiting(long position) {
-        return new EntryView(Outcome.WAITING, null, null, null, position, null, null, null, null, null, null, null);
+        return new EntryView(
+                Outcome.WAITING,
+                null,
+                null,
+                null,
+                position,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     static EntryView queued(long position, String ticket, Duration wait) {
         return new EntryView(
-                Outcome.QUEUED, null, null, null, position, ticket, wait.toSeconds(), null, null, null, null, null);
+                Outcome.QUEUED,
+                null,
+                null,
+                null,
+                position,
+                ticket,
+                wait.toSeconds(),
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     static EntryView inLottery(Instant drawAt, String lotReceipt) {
         return new EntryView(
-                Outcome.IN_LOTTERY, null, null, null, null, null, null, drawAt, lotReceipt, null, null, null);
+                Outcome.IN_LOTTERY,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                drawAt,
+                lotReceipt,
+                null,
+                null,
+                null);
     }
 }

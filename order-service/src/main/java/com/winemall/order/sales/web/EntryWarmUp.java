@@ -5,6 +5,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Standing;
@@ -13,6 +14,7 @@ import com.winemall.tokens.Grade;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +23,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import com.winemall.order.sales.core.Offer;
-import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the code of an admission once before the first release of this instance, and stores
@@ -67,11 +67,12 @@ public class EntryWarmUp {
         if (!hasRun) {
             var soon = clock.instant().plus(AHEAD);
             Offer.of(sales.currentReleases()).stream()
-                    .filter(offer -> offer.items().stream().allMatch(it -> it.status() == SaleStatus.SCHEDULED))
+                    .filter(offer ->
+                            offer.items().stream()
+                                    .allMatch(it -> it.status() == SaleStatus.SCHEDULED))
                     .map(Offer::first)
                     .filter(it -> it.isRelease() && it.item().position() == 0)
-                    .filter(it ->
-                            it.opensAt().isBefore(soon))
+                    .filter(it -> it.opensAt().isBefore(soon))
                     .findAny()
                     .ifPresent(this::run);
         }
@@ -92,7 +93,11 @@ public class EntryWarmUp {
         // The receipt names no real pool, so it could prove nothing.
         var admitted = new AdmissionResult.Admitted(admission(ids.next(), 1, now), false);
         json.writeValueAsString(
-                answers.of(new Offer(List.of(release)), admitted, new Standing(Grade.STANDARD, Set.of())).getBody());
+                answers.of(
+                                new Offer(List.of(release)),
+                                admitted,
+                                new Standing(Grade.STANDARD, Set.of()))
+                        .getBody());
         json.writeValueAsString(EntryAnswers.notReady().document("/"));
         log.atInfo()
                 .addKeyValue("saleId", release.id())
@@ -101,6 +106,7 @@ public class EntryWarmUp {
     }
 
     private Admission admission(UUID poolId, long number, Instant now) {
-        return new Admission(poolId, 0, number, ids.next(), ids.next(), null, 1, 0, number, now, now);
+        return new Admission(
+                poolId, 0, number, ids.next(), ids.next(), null, 1, 0, number, now, now);
     }
 }

@@ -1,10 +1,10 @@
 package com.winemall.order.sales.web;
 
-import io.swagger.v3.oas.annotations.tags.Tag;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;

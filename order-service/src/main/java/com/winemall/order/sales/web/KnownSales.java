@@ -1,15 +1,15 @@
 package com.winemall.order.sales.web;
 
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.starter.web.ProblemException;
 import java.util.UUID;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.contracts.ProductId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -95,7 +95,9 @@ public class KnownSales {
                 .flatMap(it -> it.item(plan.productId()))
                 .filter(it -> it.isRelease() && !it.status().isOver())
                 .map(it -> new Leftover(leftover.to(), transferTo, it.id()))
-                .orElseThrow(() -> ProblemException.invalid(
-                    path + "releaseId", "must be a release of the same wine that has not ended"));
+                .orElseThrow(() ->
+                        ProblemException.invalid(
+                                path + "releaseId",
+                                "must be a release of the same wine that has not ended"));
     }
 }

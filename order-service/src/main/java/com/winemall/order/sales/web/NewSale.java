@@ -2,7 +2,9 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.web.WayForm;
+import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
@@ -23,9 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import com.winemall.order.sales.core.Offer;
 import org.jspecify.annotations.Nullable;
-import com.winemall.order.sales.core.Beacon;
 
 /// The body of `POST /api/events`.
 @Schema(name = "NewEvent")
@@ -175,7 +175,8 @@ record NewSale(
     List<SalePlan> plans(Beacon beacon) {
         if (items == null) {
             if (productId == null || quantity == null) {
-                throw ProblemException.invalid(productId == null ? "productId" : "quantity", "must not be null");
+                throw ProblemException.invalid(
+                        productId == null ? "productId" : "quantity", "must not be null");
             }
             return List.of(plan(productId, quantity, beacon));
         }

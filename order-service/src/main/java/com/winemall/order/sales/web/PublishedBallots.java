@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
-import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.core.BallotFile;
@@ -14,11 +14,11 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.WebRequest;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// What visitors can read about ballots. It needs no sign-in, so all that is costly is cached.
@@ -34,7 +34,9 @@ class PublishedBallots {
     private final Ballots ballots;
     private final Cache<String, Integer> sums =
             Caffeine.newBuilder()
-                    .expireAfter(Expiry.<String, Integer>creating((_, sum) -> Duration.ofSeconds(sum < CACHED_FROM ? 0 : 5)))
+                    .expireAfter(
+                            Expiry.<String, Integer>creating(
+                                    (_, sum) -> Duration.ofSeconds(sum < CACHED_FROM ? 0 : 5)))
                     .build();
     private final Cache<String, byte[]> parts =
             Caffeine.newBuilder()
@@ -62,19 +64,24 @@ class PublishedBallots {
                 terms.winsMax(),
                 terms.beacon(),
                 progress.stage(offer, now),
-                list == null ? sums.get(offer.id() + "/entries", _ -> ballots.countEntries(offer.id())) : list.lots(),
+                list == null
+                        ? sums.get(offer.id() + "/entries", _ -> ballots.countEntries(offer.id()))
+                        : list.lots(),
                 list == null ? null : list.hash(),
                 list == null ? null : list.closedAt());
     }
 
     int unitsInOrders(Sale item) {
-        return sums.get(item.id() + "/units", _ -> ballots.recordsOf(item.item().offerId()).claimsOn(item.id()).ordered());
+        return sums.get(
+                item.id() + "/units",
+                _ -> ballots.recordsOf(item.item().offerId()).claimsOn(item.id()).ordered());
     }
 
     /// Streams a stored file, and holds no connection to the database while the client reads.
     ///
     /// @throws ProblemException if it is not published yet
-    ResponseEntity<StreamingResponseBody> download(SaleId offer, BallotFile.Kind file, WebRequest request) {
+    ResponseEntity<StreamingResponseBody> download(
+            SaleId offer, BallotFile.Kind file, WebRequest request) {
         var progress = ballots.recordsOf(offer).progress();
         var list = progress.list();
         boolean isList = file == BallotFile.Kind.LIST;
@@ -82,7 +89,9 @@ class PublishedBallots {
         if (hash == null) {
             throw new ProblemException(
                     SaleProblem.WRONG_STATUS,
-                    isList ? "The list is available once it has closed" : "The result is available after the draw");
+                    isList
+                            ? "The list is available once it has closed"
+                            : "The result is available after the draw");
         }
         // This also sets the header ETag. Spring does not compare it by itself for a streamed body.
         if (request.checkNotModified("W/\"" + hash + "\"")) {
@@ -106,6 +115,7 @@ class PublishedBallots {
     }
 
     private byte[] part(SaleId offer, BallotFile.Kind file, String hash, int number) {
-        return parts.get(hash + "/" + number, _ -> ballots.part(offer, file, number).orElse(new byte[0]));
+        return parts.get(
+                hash + "/" + number, _ -> ballots.part(offer, file, number).orElse(new byte[0]));
     }
 }

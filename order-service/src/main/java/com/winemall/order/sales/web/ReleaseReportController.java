@@ -1,11 +1,13 @@
 package com.winemall.order.sales.web;
 
+import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.admission.Statistics;
 import com.winemall.firstcome.postgres.Lots;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.upkeep.PoolAudit;
 import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.order.sales.core.BallotFile;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.entry.EntryHistory.Holder;
@@ -30,10 +32,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
-import com.winemall.contracts.SaleId;
 import org.springframework.web.context.request.WebRequest;
-import com.winemall.order.sales.core.BallotFile;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// Serves the statistics, the audit and the admission log of releases. Operators can also see which
 /// customers hold unpaid units, and how each entry was answered.
@@ -83,7 +83,8 @@ class ReleaseReportController {
 
     @Operation(summary = "Compare a release in Redis and in the database")
     @GetMapping("/{id}/audit")
-    AuditView audit(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+    AuditView audit(
+            @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
         known.release(id);
         return audits.audit(KnownSales.itemOf(known.offer(id), productId).id().value())
                 .map(AuditView::of)
@@ -125,7 +126,8 @@ class ReleaseReportController {
     /// Both logs reveal the secret of the lottery.
     private void requireComplete(UUID id) {
         known.release(id);
-        if (known.offer(id).items().stream().anyMatch(it -> !it.status().isOver() || it.status() == SaleStatus.CLOSING)) {
+        if (known.offer(id).items().stream()
+                .anyMatch(it -> !it.status().isOver() || it.status() == SaleStatus.CLOSING)) {
             throw new ProblemException(
                     SaleProblem.WRONG_STATUS, "The log is available after the event has closed");
         }
@@ -170,7 +172,10 @@ class ReleaseReportController {
 
     @Operation(summary = "List the customers whose bottles are set aside and not paid for")
     @GetMapping("/{id}/holders")
-    PageOf<Holder> holders(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
+    PageOf<Holder> holders(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid Paging paging) {
         known.release(id);
         var release = KnownSales.itemOf(known.offer(id), productId).id();
         return PageOf.of(

@@ -3,6 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
+import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.order.sales.Wishes;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Wish;
@@ -10,7 +11,6 @@ import com.winemall.starter.FreshIds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
-import com.winemall.firstcome.pool.LeaveResult;
 import org.springframework.stereotype.Component;
 
 /// A customer's requests to a release, other than the entry itself.

@@ -6,7 +6,8 @@ import org.springframework.stereotype.Component;
 /// Chooses the handler of a customer's request by the kind of the sale. [SaleEntries] makes that
 /// choice for entries.
 @Component
-record RequestsByKind(ReleaseRequests releases, AllocationRequests allocations, BallotRequests ballots) {
+record RequestsByKind(
+        ReleaseRequests releases, AllocationRequests allocations, BallotRequests ballots) {
 
     CustomerRequests of(Sale sale) {
         return switch (sale.kind()) {

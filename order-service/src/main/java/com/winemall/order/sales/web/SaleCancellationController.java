@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
@@ -16,14 +17,13 @@ import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestParam;
-import com.winemall.order.sales.core.Sale;
 import org.springframework.web.bind.annotation.RestController;
 
 @Tag(name = "CallOff")
@@ -48,17 +48,28 @@ class SaleCancellationController {
     @Operation(summary = "Call a sale event off, and refund its orders")
     @PostMapping
     SaleCancellationView callOff(
-            @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody NewSaleCancellation body) {
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid @RequestBody NewSaleCancellation body) {
         var message = body.message().strip();
-        views.done(id, productId == null ? running.cancel(new SaleId(id), message) : running.cancel(new SaleId(id), known.item(id, productId).plan().productId(), message));
+        views.done(
+                id,
+                productId == null
+                        ? running.cancel(new SaleId(id), message)
+                        : running.cancel(
+                                new SaleId(id),
+                                known.item(id, productId).plan().productId(),
+                                message));
         return progress(id, productId);
     }
 
     @Operation(summary = "Get the progress of calling a sale event off")
     @GetMapping
-    SaleCancellationView progress(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+    SaleCancellationView progress(
+            @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
         var offer = known.storedOffer(id);
-        var items = productId == null ? offer.items() : List.of(KnownSales.itemOf(offer, productId));
+        var items =
+                productId == null ? offer.items() : List.of(KnownSales.itemOf(offer, productId));
         var last = productId == null ? offer.calledOffLast() : items;
         var cancellation = last.isEmpty() ? null : last.getFirst().cancellation();
         if (cancellation == null) {
@@ -70,7 +81,9 @@ class SaleCancellationController {
         return new SaleCancellationView(
                 cancellation.message(),
                 cancellation.requestedAt(),
-                items.stream().map(Sale::cancellation).allMatch(it -> it != null && it.isFinished()),
+                items.stream()
+                        .map(Sale::cancellation)
+                        .allMatch(it -> it != null && it.isFinished()),
                 cancellation.told(),
                 orders.open(),
                 orders.cancelled(),

@@ -5,8 +5,9 @@ import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Leftover;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.starter.idempotency.Idempotency;
@@ -31,9 +32,11 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -43,13 +46,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
-import com.winemall.order.sales.core.Offer;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestParam;
-import java.util.Arrays;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
-import com.winemall.order.sales.core.Beacon;
 
 @Tag(name = "Event")
 @RestController
@@ -107,14 +106,23 @@ class SaleController {
                         caller,
                         request,
                         body,
-                        () -> created(changes.schedule(kind, plans, it -> known.requireValid(leftover, it, "leftover."))));
+                        () ->
+                                created(
+                                        changes.schedule(
+                                                kind,
+                                                plans,
+                                                it ->
+                                                        known.requireValid(
+                                                                leftover, it, "leftover."))));
         // A repeated request also waits, because its stored answer was created before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
         var offer =
                 running.awaitUnits(
                         new SaleId(UUID.fromString(location.substring(LOCATION.length()))));
         // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
-        return kind == SaleKind.RELEASE && offer.items().stream().allMatch(it -> it.missing() == 0) ? answer : created(offer);
+        return kind == SaleKind.RELEASE && offer.items().stream().allMatch(it -> it.missing() == 0)
+                ? answer
+                : created(offer);
     }
 
     private ResponseEntity<SaleView> created(Offer sale) {
@@ -126,9 +134,13 @@ class SaleController {
     @GetMapping
     PageOf<SaleView> list(@Valid Paging paging) {
         var content =
-                views.ofOffers(sales.offersOf(
-                        sales.page(
-                                SaleKind.RELEASE, paging.after(), paging.offset(), paging.size())));
+                views.ofOffers(
+                        sales.offersOf(
+                                sales.page(
+                                        SaleKind.RELEASE,
+                                        paging.after(),
+                                        paging.offset(),
+                                        paging.size())));
         return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE));
     }
 
@@ -141,12 +153,20 @@ class SaleController {
 
     @Operation(summary = "Change a sale event")
     @PatchMapping("/{id}")
-    SaleView change(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody SalePatch body) {
+    SaleView change(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid @RequestBody SalePatch body) {
         return view(
                 id,
                 running.replan(
                         new SaleId(id),
-                        offer -> NewSale.requireValid(offer.first().kind(), body.applyTo(offer, productId, beacon), clock.instant()),
+                        offer ->
+                                NewSale.requireValid(
+                                        offer.first().kind(),
+                                        body.applyTo(offer, productId, beacon),
+                                        clock.instant()),
                         plan -> known.requireValid(known.stored(id).leftover(), plan, "leftover."),
                         caller.name()));
     }
@@ -162,7 +182,7 @@ class SaleController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
-@Valid @RequestBody NewWriteOff body) {
+            @Valid @RequestBody NewWriteOff body) {
         return idempotency.once(
                 caller,
                 request,
@@ -172,7 +192,9 @@ class SaleController {
                                 view(
                                         id,
                                         running.writeOff(
-                                                known.item(id, productId).id(), body.quantity(), body.reason()))));
+                                                known.item(id, productId).id(),
+                                                body.quantity(),
+                                                body.reason()))));
     }
 
     @Operation(summary = "Delete a sale event that no customer took part in")

@@ -2,6 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.shop.Holidays;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import com.winemall.order.sales.core.Offer;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -54,14 +54,21 @@ class SaleLookupController implements SaleLookupApi {
         var now = clock.instant();
         var recent = sales.offersOf(sales.lastingBeyond(now.minus(Duration.ofDays(30))));
         var soldOut = soldOut(recent);
-        return recent.stream().filter(it -> !it.isRemovedItem()).map(it -> progress(it, soldOut, now)).toList();
+        return recent.stream()
+                .filter(it -> !it.isRemovedItem())
+                .map(it -> progress(it, soldOut, now))
+                .toList();
     }
 
     /// The offer has the stage of the item that is most open.
     private static SaleProgress progress(Offer offer, List<SaleId> soldOut, Instant now) {
         var items =
                 offer.items().stream()
-                        .map(it -> new ItemProgress(it.plan().productId().value(), it.plan().quantity(), stage(it, soldOut.contains(it.id()), now)))
+                        .map(it ->
+                                new ItemProgress(
+                                        it.plan().productId().value(),
+                                        it.plan().quantity(),
+                                        stage(it, soldOut.contains(it.id()), now)))
                         .toList();
         var stage =
                 Stream.of(Stage.OPEN, Stage.SOLD_OUT, Stage.SCHEDULED, Stage.ENDED)
@@ -69,7 +76,15 @@ class SaleLookupController implements SaleLookupApi {
                         .findFirst()
                         .orElse(Stage.CANCELED);
         var first = offer.first();
-        return new SaleProgress(offer.id().value(), !first.isAllocation(), first.plan().productId().value(), stage, first.plan().quantity(), first.opensAt(), first.plan().endsAt(), items);
+        return new SaleProgress(
+                offer.id().value(),
+                !first.isAllocation(),
+                first.plan().productId().value(),
+                stage,
+                first.plan().quantity(),
+                first.opensAt(),
+                first.plan().endsAt(),
+                items);
     }
 
     private static Stage stage(Sale sale, boolean soldOut, Instant now) {
@@ -97,7 +112,13 @@ class SaleLookupController implements SaleLookupApi {
     /// Reads all pools at once. If Redis does not answer, the caller waits for only one timeout,
     /// and the counts come from PostgreSQL.
     private List<SaleId> soldOut(List<Offer> wanted) {
-        return views.of(wanted.stream().flatMap(it -> it.items().stream()).filter(this::offersAllUnits).toList()).stream()
+        return views
+                .of(
+                        wanted.stream()
+                                .flatMap(it -> it.items().stream())
+                                .filter(this::offersAllUnits)
+                                .toList())
+                .stream()
                 .filter(view -> view.status() == SaleView.Status.SOLD_OUT)
                 .map(SaleView::id)
                 .toList();
@@ -107,7 +128,8 @@ class SaleLookupController implements SaleLookupApi {
         var now = clock.instant();
         var running = offer.items().stream().filter(it -> !it.isOver(now)).toList();
         var shown = running.isEmpty() ? offer.items() : running;
-        var sale = shown.stream().filter(it -> it.missing() == 0).findFirst().orElse(shown.getFirst());
+        var sale =
+                shown.stream().filter(it -> it.missing() == 0).findFirst().orElse(shown.getFirst());
         var ballot = sale.plan().ballot();
         var plan = sale.plan();
         var safeguards = plan.safeguards();
@@ -115,7 +137,9 @@ class SaleLookupController implements SaleLookupApi {
                 offer.id(),
                 !sale.isAllocation(),
                 plan.name(),
-                shown.stream().map(it -> new SaleLookup.Item(it.plan().productId(), it.plan().price())).toList(),
+                shown.stream()
+                        .map(it -> new SaleLookup.Item(it.plan().productId(), it.plan().price()))
+                        .toList(),
                 ballot == null ? null : ballot.entriesUntil(),
                 openings(sale),
                 plan.endsAt(),
@@ -123,13 +147,18 @@ class SaleLookupController implements SaleLookupApi {
                 safeguards.confirmedBefore(),
                 safeguards.boughtBefore() != null,
                 running.isEmpty(),
-                ballot == null ? shown.stream().map(Sale::id).allMatch(soldOut::contains) : !now.isBefore(ballot.entriesUntil()),
+                ballot == null
+                        ? shown.stream().map(Sale::id).allMatch(soldOut::contains)
+                        : !now.isBefore(ballot.entriesUntil()),
                 offer.cancellationMessage());
     }
 
     private boolean offersAllUnits(Sale sale) {
         var now = clock.instant();
-        return sale.isRelease() && !sale.isOver(now) && !now.isBefore(sale.opensAt()) && sale.waves().keptAt(now) == 0;
+        return sale.isRelease()
+                && !sale.isOver(now)
+                && !now.isBefore(sale.opensAt())
+                && sale.waves().keptAt(now) == 0;
     }
 
     /// The first tier opens with the release, which an operator may have opened earlier than

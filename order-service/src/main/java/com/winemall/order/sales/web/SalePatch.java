@@ -2,10 +2,14 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.web.WayForm;
+import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Tier;
 import com.winemall.starter.web.Patch;
+import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -19,11 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
-import com.winemall.order.sales.core.Beacon;
 
 /// The body of `PATCH /api/events/{id}`.
 ///
@@ -70,7 +70,9 @@ record SalePatch(
         var target = KnownSales.itemOf(offer, wine);
         var changed = applyTo(target.plan(), beacon);
         if (items == null) {
-            return offer.items().stream().map(it -> it.equals(target) ? changed : changed.withWineOf(it.plan())).toList();
+            return offer.items().stream()
+                    .map(it -> it.equals(target) ? changed : changed.withWineOf(it.plan()))
+                    .toList();
         }
         if (productId != null || quantity != null || price != null) {
             throw ProblemException.invalid("items", "replace productId, quantity and price");

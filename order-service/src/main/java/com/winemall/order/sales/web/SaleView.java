@@ -2,24 +2,24 @@ package com.winemall.order.sales.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolView;
+import com.winemall.order.sales.core.BallotEntryRules;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.Tier;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.IntSupplier;
-import java.util.List;
 import java.util.Collections;
 import java.util.Comparator;
-import com.winemall.order.sales.core.Tier;
-import com.winemall.contracts.ProductId;
+import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
-import com.winemall.order.sales.core.BallotEntryRules;
 
 /// A sale as the HTTP API shows it.
 ///
@@ -82,12 +82,29 @@ record SaleView(
 
     private Item asItem() {
         var tiers = plan.tiers().isEmpty() ? null : plan.tiers();
-        return new Item(plan.productId(), plan.quantity(), plan.price(), plan.perCustomer(), tiers, remaining, waiting, unpaid, status, missing, calledOff);
+        return new Item(
+                plan.productId(),
+                plan.quantity(),
+                plan.price(),
+                plan.perCustomer(),
+                tiers,
+                remaining,
+                waiting,
+                unpaid,
+                status,
+                missing,
+                calledOff);
     }
 
     /// Joins the views of the items. The offer has the status of the item that is most open.
     static SaleView ofOffer(List<SaleView> items, @Nullable BallotView ballot) {
-        var order = List.of(Status.PAUSED, Status.OPEN, Status.SOLD_OUT, Status.SCHEDULED, Status.CLOSED);
+        var order =
+                List.of(
+                        Status.PAUSED,
+                        Status.OPEN,
+                        Status.SOLD_OUT,
+                        Status.SCHEDULED,
+                        Status.CLOSED);
         var leading = Collections.min(items, Comparator.comparing(it -> order.indexOf(it.status)));
         var first = items.getFirst();
         return new SaleView(
@@ -146,7 +163,11 @@ record SaleView(
 
     /// A ballot is open from its first entries until the last units have gone to the next lots.
     static SaleView ofBallot(
-            Sale item, IntSupplier unitsInOrders, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+            Sale item,
+            IntSupplier unitsInOrders,
+            @Nullable String lotteryHash,
+            Duration paymentWindow,
+            Instant now) {
         if (!BallotEntryRules.isOpen(item, now)) {
             return ofRelease(item, lotteryHash, paymentWindow, now);
         }

@@ -6,6 +6,7 @@ import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Placing;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
@@ -19,9 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
-import com.winemall.order.sales.core.Offer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Turns sales, and the outcomes of commands to them, into answers.
@@ -63,7 +63,10 @@ public class SaleViews {
                 of(offers.stream().flatMap(it -> it.items().stream()).toList()).stream()
                         .collect(Collectors.toMap(SaleView::id, it -> it));
         return offers.stream()
-                .map(offer -> SaleView.ofOffer(offer.items().stream().map(Sale::id).map(items::get).toList(), ballots.viewOf(offer, clock.instant())))
+                .map(offer ->
+                        SaleView.ofOffer(
+                                offer.items().stream().map(Sale::id).map(items::get).toList(),
+                                ballots.viewOf(offer, clock.instant())))
                 .toList();
     }
 
@@ -93,7 +96,8 @@ public class SaleViews {
         }
         var lotteryHash = lotteries.hashOf(sale.item().offerId().value());
         if (sale.isBallot()) {
-            return SaleView.ofBallot(sale, () -> ballots.unitsInOrders(sale), lotteryHash, window, now);
+            return SaleView.ofBallot(
+                    sale, () -> ballots.unitsInOrders(sale), lotteryHash, window, now);
         }
         return pool == null
                 ? SaleView.ofRelease(sale, lotteryHash, window, now)
@@ -171,7 +175,11 @@ public class SaleViews {
             case Refusal.MoreThanTheShare(var wine, var left) ->
                     ProblemException.invalid(
                             "quantity",
-                            "must be at most " + left + (wine.equals(sale.plan().productId()) ? "" : " for the wine " + wine));
+                            "must be at most "
+                                    + left
+                                    + (wine.equals(sale.plan().productId())
+                                            ? ""
+                                            : " for the wine " + wine));
             case Refusal.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
             case Refusal.NotBackYet _ ->
                     new ProblemException(

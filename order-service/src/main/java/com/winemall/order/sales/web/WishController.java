@@ -1,6 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.sales.GrantWishHandler;
 import com.winemall.order.sales.GrantWishHandler.Outcome;
@@ -24,6 +25,7 @@ import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,10 +34,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestParam;
-import com.winemall.contracts.SaleId;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets customers wish for more units of a sale. Staff can list the wishes of a release, and grant
@@ -79,14 +79,21 @@ class WishController {
 
     @Operation(summary = "Get the customer's wish")
     @GetMapping("/me")
-    OwnWish mine(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+    OwnWish mine(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId) {
         var sale = KnownSales.itemOf(known.offer(id), productId);
         return requests.of(sale).wishOf(sale, caller);
     }
 
     @Operation(summary = "Wish for more bottles")
     @PutMapping("/me")
-    OwnWish wish(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid @RequestBody NewWish body) {
+    OwnWish wish(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid @RequestBody NewWish body) {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
         var sale = KnownSales.itemOf(known.offer(id), productId);
@@ -97,14 +104,20 @@ class WishController {
     @Operation(summary = "Withdraw the customer's wish")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void withdraw(Caller caller, @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
+    void withdraw(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId) {
         var sale = KnownSales.itemOf(known.offer(id), productId);
         requests.of(sale).withdrawWish(sale, caller);
     }
 
     @Operation(summary = "List the wishes for more bottles of a sale event")
     @GetMapping
-    PageOf<Wish> all(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @Valid Paging paging) {
+    PageOf<Wish> all(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid Paging paging) {
         var event = itemOfRelease(id, productId);
         var page = wishes.page(event, paging.after(), paging.offset(), paging.size());
         return PageOf.of(page, paging, () -> wishes.count(event));
@@ -113,7 +126,11 @@ class WishController {
     /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
     @Operation(summary = "Grant a wish")
     @PostMapping("/{wishId}/grant")
-    Wish grant(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
+    Wish grant(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @PathVariable UUID wishId,
+            @Valid @RequestBody NewWish body) {
         holidays.requireOpen();
         rewinds.requireSelling();
         var orderId = new OrderId(ids.next());

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import com.winemall.contracts.SaleId;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReductionRulesTest {

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.order.sales.allocation.ListFile.Row;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.ProblemException;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import com.winemall.spreadsheets.ImportField;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListFileTest {
@@ -31,7 +31,8 @@ class ListFileTest {
     void copied_cells_and_files_are_read_whatever_separates_them(String list) {
         assertThat(read(list))
                 .containsExactly(
-                        new Row(1, "kim@example.com", List.of(3)), new Row(2, "lee@example.com", List.of(0)));
+                        new Row(1, "kim@example.com", List.of(3)),
+                        new Row(2, "lee@example.com", List.of(0)));
     }
 
     @ParameterizedTest
@@ -67,14 +68,16 @@ class ListFileTest {
 
         assertThat(read(file))
                 .containsExactly(
-                        new Row(2, "kim@example.com", List.of(2)), new Row(3, "lee@example.com", List.of()));
+                        new Row(2, "kim@example.com", List.of(2)),
+                        new Row(3, "lee@example.com", List.of()));
     }
 
     @Test
     void a_row_that_is_typed_below_pasted_ones_need_not_have_their_columns() {
         assertThat(read("Kim\tkim@example.com\t3\nlee@example.com 1"))
                 .containsExactly(
-                        new Row(1, "kim@example.com", List.of(3)), new Row(2, "lee@example.com", List.of(1)));
+                        new Row(1, "kim@example.com", List.of(3)),
+                        new Row(2, "lee@example.com", List.of(1)));
     }
 
     @Test
@@ -90,26 +93,45 @@ class ListFileTest {
 
     @Test
     void without_titles_the_wines_follow_the_address_and_an_empty_cell_is_none() {
-        assertThat(ofTwoWines("a@example.com\t1\t2\nb@example.com\t\t3\nc@example.com\t4\t\nd@example.com 5 6"))
+        assertThat(
+                        ofTwoWines(
+                                "a@example.com\t1\t2\nb@example.com\t\t3\nc@example.com\t4\t\nd@example.com 5 6"))
                 .containsExactly(List.of(1, 2), List.of(0, 3), List.of(4, 0), List.of(5, 6));
     }
 
     @Test
     void the_title_of_a_wine_finds_its_column() {
-        assertThat(ofTwoWines("Chablis,Email,Barolo\n1,a@example.com,2")).containsExactly(List.of(2, 1));
+        assertThat(ofTwoWines("Chablis,Email,Barolo\n1,a@example.com,2"))
+                .containsExactly(List.of(2, 1));
     }
 
     @Test
     void no_number_is_guessed_if_there_are_too_few_or_too_many() {
-        for (var list : List.of("Email,Barolo\na@example.com,2", "Email,Red,White\na@example.com,1,2", "a@example.com,1,2,3", "a@example.com,1,x", "a@example.com 1")) {
+        for (var list :
+                List.of(
+                        "Email,Barolo\na@example.com,2",
+                        "Email,Red,White\na@example.com,1,2",
+                        "a@example.com,1,2,3",
+                        "a@example.com,1,x",
+                        "a@example.com 1")) {
             assertThat(ofTwoWines(list)).as(list).containsExactly(List.of());
         }
     }
 
     private static List<List<Integer>> ofTwoWines(String list) {
-        var file = new ListFile("two", List.of(ImportField.optional("quantity", "Barolo"), ImportField.optional("quantity2", "Chablis")));
-        return file.rows(Sheets.read(list.getBytes(UTF_8)), table -> ColumnMapping.read(file.layout(), table, ColumnChoice.NONE))
-                .stream().map(Row::quantities).toList();
+        var file =
+                new ListFile(
+                        "two",
+                        List.of(
+                                ImportField.optional("quantity", "Barolo"),
+                                ImportField.optional("quantity2", "Chablis")));
+        return file
+                .rows(
+                        Sheets.read(list.getBytes(UTF_8)),
+                        table -> ColumnMapping.read(file.layout(), table, ColumnChoice.NONE))
+                .stream()
+                .map(Row::quantities)
+                .toList();
     }
 
     private static List<Row> read(String list) {
@@ -119,6 +141,8 @@ class ListFileTest {
     private static List<Row> read(byte[] file) {
         return ListFile.OF_ONE_WINE.rows(
                 Sheets.read(file),
-                table -> ColumnMapping.read(ListFile.OF_ONE_WINE.layout(), table, ColumnChoice.NONE));
+                table ->
+                        ColumnMapping.read(
+                                ListFile.OF_ONE_WINE.layout(), table, ColumnChoice.NONE));
     }
 }

@@ -9,7 +9,6 @@ import static com.winemall.order.sales.core.StoredSale.TITLE;
 import static com.winemall.order.sales.core.StoredSale.WINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.order.sales.core.Ballot.Step;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -20,6 +19,7 @@ import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.core.Ballot.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,14 @@ class BallotTest {
     private final List<CustomerId> people =
             IntStream.range(0, 6)
                     .mapToObj(i -> new CustomerId(new UUID(3, i)))
-                    .sorted(Comparator.comparing(it -> Lottery.hash(tables.lottery().secret() + ":ab:" + WINE + ":" + Lottery.hash(ID + ":" + it))))
+                    .sorted(
+                            Comparator.comparing(it ->
+                                    Lottery.hash(
+                                            tables.lottery().secret()
+                                                    + ":ab:"
+                                                    + WINE
+                                                    + ":"
+                                                    + Lottery.hash(ID + ":" + it))))
                     .toList();
 
     private Offer offer;
@@ -68,7 +75,9 @@ class BallotTest {
         assertThat(ordered()).containsExactly("0:[2]", "2:[1]", "3:[1]");
         assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5);
         assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(2, 0, 1, 1, 0);
-        assertThat(notices).extracting(QueueEvent::customerId).containsExactlyInAnyOrder(people.get(1), people.get(4));
+        assertThat(notices)
+                .extracting(QueueEvent::customerId)
+                .containsExactlyInAnyOrder(people.get(1), people.get(4));
         assertThat(orders).extracting(Order::origin).containsOnly(OrderOrigin.BALLOT);
     }
 
@@ -85,15 +94,34 @@ class BallotTest {
         var start = Lottery.hash(ID.toString());
         var lottery = tables.lottery();
         var listHash = Lottery.hash(tables.list.getLast());
-        assertThat(tables.list).containsExactly(
-                json("{'person':'%s','units':[3],'acceptsFewer':true,'state':'ENTERED','previous':'%s'}".formatted(person, start)),
-                json("{'pool':'%s','lots':1,'lotteryHash':'%s','items':[{'productId':'%s','quantity':2}],'winsMax':1,'beacon':{'chainHash':'c4','round':7},'closedAt':'%s','previous':'%s'}"
-                        .formatted(ID, lottery.hash(), WINE, CLOSING, Lottery.hash(tables.list.getFirst()))));
-        assertThat(tables.result).containsExactly(
-                json("{'productId':'%s','place':1,'person':'%s','units':2,'previous':'%s'}".formatted(WINE, person, start)),
-                json("{'pool':'%s','wins':1,'listHash':'%s','lotteryHash':'%s','lotterySecret':'%s','beacon':{'round':7,'randomness':'ab','signature':'51'},'previous':'%s'}"
-                        .formatted(ID, listHash, lottery.hash(), lottery.secret(), Lottery.hash(tables.result.getFirst()))));
-        assertThat(tables.progress().list()).isEqualTo(new Ballot.ClosedList(listHash, CLOSING, 1, List.of(2)));
+        assertThat(tables.list)
+                .containsExactly(
+                        json(
+                                "{'person':'%s','units':[3],'acceptsFewer':true,'state':'ENTERED','previous':'%s'}"
+                                        .formatted(person, start)),
+                        json(
+                                "{'pool':'%s','lots':1,'lotteryHash':'%s','items':[{'productId':'%s','quantity':2}],'winsMax':1,'beacon':{'chainHash':'c4','round':7},'closedAt':'%s','previous':'%s'}"
+                                        .formatted(
+                                                ID,
+                                                lottery.hash(),
+                                                WINE,
+                                                CLOSING,
+                                                Lottery.hash(tables.list.getFirst()))));
+        assertThat(tables.result)
+                .containsExactly(
+                        json(
+                                "{'productId':'%s','place':1,'person':'%s','units':2,'previous':'%s'}"
+                                        .formatted(WINE, person, start)),
+                        json(
+                                "{'pool':'%s','wins':1,'listHash':'%s','lotteryHash':'%s','lotterySecret':'%s','beacon':{'round':7,'randomness':'ab','signature':'51'},'previous':'%s'}"
+                                        .formatted(
+                                                ID,
+                                                listHash,
+                                                lottery.hash(),
+                                                lottery.secret(),
+                                                Lottery.hash(tables.result.getFirst()))));
+        assertThat(tables.progress().list())
+                .isEqualTo(new Ballot.ClosedList(listHash, CLOSING, 1, List.of(2)));
         assertThat(tables.lots).hasSize(1);
     }
 
@@ -110,7 +138,8 @@ class BallotTest {
         assertThat(ordered()).containsExactly("0:[1, 2]");
         assertThat(tables.lots).hasSize(2);
         assertThat(tables.created).isOne();
-        assertThat(tables.list.getLast() + tables.result.getLast()).doesNotContain("beacon", "winsMax");
+        assertThat(tables.list.getLast() + tables.result.getLast())
+                .doesNotContain("beacon", "winsMax");
     }
 
     @Test
@@ -195,7 +224,8 @@ class BallotTest {
     void excluded_entries_and_deleted_accounts_get_no_orders() {
         open(1);
         var person = enter(0, false, 1).person();
-        tables.entries.put(person, new BallotEntry(people.getFirst(), person, List.of(1), false, true));
+        tables.entries.put(
+                person, new BallotEntry(people.getFirst(), person, List.of(1), false, true));
         enter(1, false, 1);
         enter(2, false, 1);
         runTo(Step.LISTED);
@@ -206,8 +236,11 @@ class BallotTest {
         assertThat(tables.list).filteredOn(it -> it.contains("EXCLUDED")).hasSize(1);
         assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(1, 0);
         assertThat(ordered()).containsExactly("2:[1]");
-        assertThat(notices).usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
-                .containsExactly(new QueueEvent.BallotLost(ID, people.getFirst(), 0, "Rare", END, true, DRAW, TITLE));
+        assertThat(notices)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
+                .containsExactly(
+                        new QueueEvent.BallotLost(
+                                ID, people.getFirst(), 0, "Rare", END, true, DRAW, TITLE));
     }
 
     @Test
@@ -266,11 +299,14 @@ class BallotTest {
     @Test
     void closed_days_after_the_draw_move_the_end_of_all_wines_once() {
         open(1, 1);
-        records.closedDays = new ClosedDays(List.of(new ClosedDays.Period(CLOSING, DRAW.plusSeconds(60))));
+        records.closedDays =
+                new ClosedDays(List.of(new ClosedDays.Period(CLOSING, DRAW.plusSeconds(60))));
 
         runTo(Step.SERVING);
 
-        assertThat(offer.items()).extracting(it -> it.plan().endsAt()).containsOnly(END.plusSeconds(60));
+        assertThat(offer.items())
+                .extracting(it -> it.plan().endsAt())
+                .containsOnly(END.plusSeconds(60));
     }
 
     @Test
@@ -360,8 +396,32 @@ class BallotTest {
         var terms = new BallotTerms(ENTRIES_END, CLOSING, DRAW, winsMax, beacon);
         List<Sale> items = new ArrayList<>();
         for (int i = 0; i < quantities.length; i++) {
-            var plan = new SalePlan("Rare", new ProductId(new UUID(2, 1 + i)), quantities[i], PRICE, NOON, END, 3, false, null, List.of(), null, Safeguards.NONE, null, List.of(), 4, terms);
-            items.add(Sale.planned(new SaleId(new UUID(1, 1 + i)), new Sale.Item(ID, i), SaleKind.BALLOT, plan, Leftover.FOR_SALE, records.now));
+            var plan =
+                    new SalePlan(
+                            "Rare",
+                            new ProductId(new UUID(2, 1 + i)),
+                            quantities[i],
+                            PRICE,
+                            NOON,
+                            END,
+                            3,
+                            false,
+                            null,
+                            List.of(),
+                            null,
+                            Safeguards.NONE,
+                            null,
+                            List.of(),
+                            4,
+                            terms);
+            items.add(
+                    Sale.planned(
+                            new SaleId(new UUID(1, 1 + i)),
+                            new Sale.Item(ID, i),
+                            SaleKind.BALLOT,
+                            plan,
+                            Leftover.FOR_SALE,
+                            records.now));
         }
         offer = new Offer(items);
         then(it -> it.items().forEach(LockedSale::schedule));
@@ -369,11 +429,20 @@ class BallotTest {
 
     private void allot() {
         records.at(NOON);
-        then(it -> it.items().forEach(item -> {
-            item.handleDue();
-            var asked = item.effects.commands().getLast().commandId();
-            item.allotment().apply(new AllotmentReply.StockAllotted(asked, item.id, item.plan.quantity(), PRICE, TITLE));
-        }));
+        then(it ->
+                it.items()
+                        .forEach(item -> {
+                            item.handleDue();
+                            var asked = item.effects.commands().getLast().commandId();
+                            item.allotment()
+                                    .apply(
+                                            new AllotmentReply.StockAllotted(
+                                                    asked,
+                                                    item.id,
+                                                    item.plan.quantity(),
+                                                    PRICE,
+                                                    TITLE));
+                        }));
     }
 
     private void open(int... quantities) {
@@ -405,14 +474,22 @@ class BallotTest {
 
     /// Ends the person's order, and lets the ballot hand its units out.
     private void lapse(int person) {
-        orders.stream().filter(it -> it.customerId().equals(people.get(person))).forEach(it -> records.states.put(it.id(), Draw.State.ENDED));
+        orders.stream()
+                .filter(it -> it.customerId().equals(people.get(person)))
+                .forEach(it -> records.states.put(it.id(), Draw.State.ENDED));
         IntStream.range(0, 5).forEach(_ -> step());
         assertThat(tables.progress().dueAt()).isAfter(records.now);
     }
 
     /// Returns the person and the units of each order.
     private List<String> ordered() {
-        return orders.stream().map(it -> people.indexOf(it.customerId()) + ":" + it.lines().stream().map(LineItem::quantity).toList()).sorted().toList();
+        return orders.stream()
+                .map(it ->
+                        people.indexOf(it.customerId())
+                                + ":"
+                                + it.lines().stream().map(LineItem::quantity).toList())
+                .sorted()
+                .toList();
     }
 
     private BallotStage stage() {

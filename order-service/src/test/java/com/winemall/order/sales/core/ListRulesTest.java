@@ -53,7 +53,18 @@ class ListRulesTest {
                 .isEqualTo(new Placing.Refused(new Refusal.NotOpen(NOON)));
         assertThat(early.whenDue().notices)
                 .containsExactly(
-                        new AllocationOffered(ID, KIM, 1, "Noon", List.of(new QueueEvent.OfferedShare(StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)), null, END, NOON, null));
+                        new AllocationOffered(
+                                ID,
+                                KIM,
+                                1,
+                                "Noon",
+                                List.of(
+                                        new QueueEvent.OfferedShare(
+                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)),
+                                null,
+                                END,
+                                NOON,
+                                null));
         assertThat(early.ended().returned(5).log)
                 .extracting(LogEntry::action, LogEntry::quantity)
                 .containsExactly(
@@ -72,7 +83,18 @@ class ListRulesTest {
 
         assertThat(cases.whenDue().notices)
                 .containsExactly(
-                        new AllocationOffered(ID, KIM, 1, "Noon", List.of(new QueueEvent.OfferedShare(StoredSale.WINE, StoredSale.TITLE, 2, PRICE, 6)), null, END, NOON, null));
+                        new AllocationOffered(
+                                ID,
+                                KIM,
+                                1,
+                                "Noon",
+                                List.of(
+                                        new QueueEvent.OfferedShare(
+                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, 6)),
+                                null,
+                                END,
+                                NOON,
+                                null));
     }
 
     @Test
@@ -219,7 +241,8 @@ class ListRulesTest {
     @Test
     void a_share_is_taken_in_parts_and_again_when_its_order_has_ended() {
         stored.list(Map.of(KIM, 3));
-        assertThat(take(KIM, 4)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(StoredSale.WINE, 3)));
+        assertThat(take(KIM, 4))
+                .isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(StoredSale.WINE, 3)));
         take(KIM, 2);
         var first = stored.orders.getLast();
 
@@ -241,7 +264,8 @@ class ListRulesTest {
         stored.list(Map.of(KIM, 3));
         var first = stored.changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key"));
 
-        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key"))).isEqualTo(first);
+        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key")))
+                .isEqualTo(first);
         assertThat(stored.<Placing>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 1), "key")))
                 .isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
         assertThat(stored.orders).hasSize(1);
@@ -394,7 +418,18 @@ class ListRulesTest {
         assertThat(stored.sale.plan().endsAt()).isEqualTo(end);
         assertThat(stored.notices)
                 .containsExactly(
-                        new AllocationOffered(ID, KIM, 3, "Noon", List.of(new QueueEvent.OfferedShare(StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)), null, end, closed, null));
+                        new AllocationOffered(
+                                ID,
+                                KIM,
+                                3,
+                                "Noon",
+                                List.of(
+                                        new QueueEvent.OfferedShare(
+                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)),
+                                null,
+                                end,
+                                closed,
+                                null));
     }
 
     @Test
@@ -415,7 +450,8 @@ class ListRulesTest {
 
         stored.states.put(stored.orders.getFirst().id(), Draw.State.WRITTEN_OFF);
 
-        assertThat(take(KIM, 3)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(StoredSale.WINE, 2)));
+        assertThat(take(KIM, 3))
+                .isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(StoredSale.WINE, 2)));
         assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 

@@ -68,7 +68,8 @@ class LockedSaleTest {
 
         assertThat(stored.<Boolean>change(it -> it.allotment().apply(late))).isFalse();
         assertThat(stored.last(EarmarkStock.class))
-                .isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9, null));
+                .isEqualTo(
+                        new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9, null));
         assertThat(stored.sale.available()).isNull();
         assertThat(stored.sale.opensAt()).isEqualTo(NOON.plusSeconds(60));
     }

@@ -15,11 +15,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OfferRulesTest {
@@ -42,7 +42,9 @@ class OfferRulesTest {
         assertThat(offer.current().items()).extracting(Sale::id).containsExactly(ID, sweet.id);
         assertThat(sweet.item).isEqualTo(new Sale.Item(ID, 1));
         assertThat(white.status).isEqualTo(RETURNING);
-        assertThat(Offer.of(offer.toStore().stream().map(LockedSale::current).toList())).extracting(Offer::isRemovedItem).containsExactly(true, false);
+        assertThat(Offer.of(offer.toStore().stream().map(LockedSale::current).toList()))
+                .extracting(Offer::isRemovedItem)
+                .containsExactly(true, false);
     }
 
     @Test
@@ -75,7 +77,8 @@ class OfferRulesTest {
         assertThat(offer.first().plan).isEqualTo(RED);
         assertThat(offer.current().leading().status()).isEqualTo(OPEN);
         assertThat(offer.current().cancellationMessage()).isNull();
-        assertThat(replan(RED.withQuantity(1), WHITE)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(replan(RED.withQuantity(1), WHITE))
+                .containsInstanceOf(Refusal.WrongStatus.class);
         assertThat(replan(longer(RED), longer(WHITE))).isEmpty();
         assertThat(offer.first().plan).isEqualTo(longer(RED));
         offer.rules().close();
@@ -109,7 +112,8 @@ class OfferRulesTest {
         assertThat(offer.current().cancellationMessage()).isEqualTo("Corked.");
         assertThat(offer.items()).allMatch(it -> it.cancellation.isFinished());
         assertThat(offer.items().stream().flatMap(it -> it.effects.notices().stream()))
-                .containsExactly(new QueueEvent.SaleCalledOff(ID, KIM, 0, "Noon", "Corked.", NOON, null));
+                .containsExactly(
+                        new QueueEvent.SaleCalledOff(ID, KIM, 0, "Noon", "Corked.", NOON, null));
     }
 
     @Test
@@ -119,7 +123,9 @@ class OfferRulesTest {
         plan(SaleKind.ALLOCATION, RED.between(late, END), WHITE.between(late, END));
         offer.items().getLast().allotment().requestUnits();
         allot(offer.items().getLast());
-        assertThat(offer.items()).extracting(it -> it.status).containsExactly(SaleStatus.SCHEDULED, OPEN);
+        assertThat(offer.items())
+                .extracting(it -> it.status)
+                .containsExactly(SaleStatus.SCHEDULED, OPEN);
 
         assertThat(replan(RED.between(early, END), WHITE.between(early, END))).isEmpty();
 
@@ -161,7 +167,8 @@ class OfferRulesTest {
     }
 
     private static SalePlan wine(int number) {
-        return StoredSale.plan(5).forWine(new ProductId(new UUID(2, number)), 5, PRICE, 1, List.of());
+        return StoredSale.plan(5)
+                .forWine(new ProductId(new UUID(2, number)), 5, PRICE, 1, List.of());
     }
 
     private static SalePlan longer(SalePlan plan) {

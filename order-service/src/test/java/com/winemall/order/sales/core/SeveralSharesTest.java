@@ -9,6 +9,9 @@ import static com.winemall.order.sales.core.StoredSale.STAFF;
 import static com.winemall.order.sales.core.StoredSale.TITLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
@@ -18,16 +21,13 @@ import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.order.orders.core.ClosedDays;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.UUID;
 import java.util.function.Consumer;
-import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
-import com.winemall.contracts.ProductId;
-import java.time.Duration;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /// An allocation of two wines with five units each, and a minimum of three bottles.
@@ -54,8 +54,26 @@ class SeveralSharesTest {
 
         assertThat(red.notices)
                 .containsExactly(
-                        new AllocationOffered(RED, KIM, 1, "Noon", List.of(share(RED, 2), share(WHITE, 2)), 3, END, NOON, null),
-                        new AllocationOffered(RED, LEE, 2, "Noon", List.of(share(RED, 0), share(WHITE, 1)), null, END, NOON, null));
+                        new AllocationOffered(
+                                RED,
+                                KIM,
+                                1,
+                                "Noon",
+                                List.of(share(RED, 2), share(WHITE, 2)),
+                                3,
+                                END,
+                                NOON,
+                                null),
+                        new AllocationOffered(
+                                RED,
+                                LEE,
+                                2,
+                                "Noon",
+                                List.of(share(RED, 0), share(WHITE, 1)),
+                                null,
+                                END,
+                                NOON,
+                                null));
     }
 
     @Test
@@ -65,8 +83,11 @@ class SeveralSharesTest {
         var early = take(KIM, Map.of(RED, 1, WHITE, 2));
         allot(RED);
 
-        assertThat(early).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(wine(RED), 0)));
-        assertThat(red.notices).map(it -> ((AllocationOffered) it).shares().size()).containsExactly(1, 1, 2, 2);
+        assertThat(early)
+                .isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(wine(RED), 0)));
+        assertThat(red.notices)
+                .map(it -> ((AllocationOffered) it).shares().size())
+                .containsExactly(1, 1, 2, 2);
     }
 
     @Test
@@ -76,8 +97,11 @@ class SeveralSharesTest {
         var placed = take(KIM, Map.of(RED, 1, WHITE, 2));
 
         assertThat(take(KIM, Map.of(RED, 1, WHITE, 2))).isEqualTo(placed);
-        assertThat(take(KIM, Map.of(RED, 1))).isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
-        assertThat(red.orders).map(it -> it.lines()).containsExactly(List.of(red.sale.line(1), white.sale.line(2)));
+        assertThat(take(KIM, Map.of(RED, 1)))
+                .isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
+        assertThat(red.orders)
+                .map(it -> it.lines())
+                .containsExactly(List.of(red.sale.line(1), white.sale.line(2)));
         assertThat(white.orders).isEmpty();
         assertThat(white.holdings().left(KIM)).isZero();
     }
@@ -85,12 +109,14 @@ class SeveralSharesTest {
     @Test
     void the_minimum_yields_to_a_small_share_and_to_a_wine_that_was_called_off() {
         open();
-        assertThat(take(KIM, Map.of(WHITE, 2))).isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(3)));
+        assertThat(take(KIM, Map.of(WHITE, 2)))
+                .isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(3)));
         assertThat(take(LEE, Map.of(WHITE, 1))).isInstanceOf(Placing.Placed.class);
 
         change(offer -> offer.rules().cancel(RED, "Corked."));
 
-        assertThat(take(KIM, Map.of(WHITE, 1))).isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(2)));
+        assertThat(take(KIM, Map.of(WHITE, 1)))
+                .isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(2)));
         assertThat(take(KIM, Map.of(WHITE, 2))).isInstanceOf(Placing.Placed.class);
     }
 
@@ -98,7 +124,8 @@ class SeveralSharesTest {
     void the_minimum_does_not_yield_to_an_earlier_order_that_could_be_cancelled() {
         open();
         take(KIM, Map.of(RED, 1, WHITE, 2));
-        List.of(red, white).forEach(it -> it.states.put(red.orders.getFirst().id(), Draw.State.PAID));
+        List.of(red, white)
+                .forEach(it -> it.states.put(red.orders.getFirst().id(), Draw.State.PAID));
 
         Placing second = changeShare(KIM, it -> it.take(Map.of(RED, 1), "second"));
 
@@ -130,7 +157,9 @@ class SeveralSharesTest {
 
         list(List.of(9, 3), List.of(9, 1));
 
-        assertThat(red.notices).map(it -> ((AllocationOffered) it).shares()).containsExactly(List.of(share(WHITE, 3)));
+        assertThat(red.notices)
+                .map(it -> ((AllocationOffered) it).shares())
+                .containsExactly(List.of(share(WHITE, 3)));
     }
 
     @Test
@@ -147,7 +176,16 @@ class SeveralSharesTest {
         change(LockedOffer::handleDue);
 
         assertThat(red.notices)
-                .containsExactly(new AllocationEnding(RED, KIM, 3, "Noon", List.of(share(RED, 2), share(WHITE, 2)), 3, END, half));
+                .containsExactly(
+                        new AllocationEnding(
+                                RED,
+                                KIM,
+                                3,
+                                "Noon",
+                                List.of(share(RED, 2), share(WHITE, 2)),
+                                3,
+                                END,
+                                half));
     }
 
     @Test
@@ -161,7 +199,9 @@ class SeveralSharesTest {
         red.at(END);
         allot(RED);
 
-        assertThat(List.of(red, white)).map(it -> it.sale.plan().endsAt()).containsOnly(END.plus(days));
+        assertThat(List.of(red, white))
+                .map(it -> it.sale.plan().endsAt())
+                .containsOnly(END.plus(days));
     }
 
     @Test
@@ -171,13 +211,38 @@ class SeveralSharesTest {
 
         change(offer -> offer.rules().close());
 
-        assertThat(red.notices).containsExactly(new AllocationWithdrawn(RED, KIM, 3, "Noon", NOON, null));
+        assertThat(red.notices)
+                .containsExactly(new AllocationWithdrawn(RED, KIM, 3, "Noon", NOON, null));
     }
 
     private static StoredSale item(SaleId id, int position) {
         var stored = StoredSale.planned(SaleKind.ALLOCATION);
-        var plan = new SalePlan("Noon", wine(id), 5, PRICE, NOON, END, 1, false, null, List.of(), null, Safeguards.NONE, null, List.of(), 3, null);
-        stored.sale = Sale.planned(id, new Sale.Item(RED, position), SaleKind.ALLOCATION, plan, Leftover.FOR_SALE, NOON);
+        var plan =
+                new SalePlan(
+                        "Noon",
+                        wine(id),
+                        5,
+                        PRICE,
+                        NOON,
+                        END,
+                        1,
+                        false,
+                        null,
+                        List.of(),
+                        null,
+                        Safeguards.NONE,
+                        null,
+                        List.of(),
+                        3,
+                        null);
+        stored.sale =
+                Sale.planned(
+                        id,
+                        new Sale.Item(RED, position),
+                        SaleKind.ALLOCATION,
+                        plan,
+                        Leftover.FOR_SALE,
+                        NOON);
         return stored;
     }
 
@@ -202,7 +267,9 @@ class SeveralSharesTest {
 
     private void allot(SaleId id) {
         earmark(id, 5);
-        var reply = new StockAllotted(stored(id).last(AllotStock.class).commandId(), id, 5, PRICE, TITLE);
+        var reply =
+                new StockAllotted(
+                        stored(id).last(AllotStock.class).commandId(), id, 5, PRICE, TITLE);
         change(offer -> offer.item(id).allotment().apply(reply));
     }
 
@@ -216,7 +283,8 @@ class SeveralSharesTest {
     }
 
     private <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
-        var shares = new LockedShares(offer(), id -> stored(id).holdingsOf(customer), red.context());
+        var shares =
+                new LockedShares(offer(), id -> stored(id).holdingsOf(customer), red.context());
         var result = rule.apply(shares.of(customer));
         List.of(red, white).forEach(it -> it.store(shares.effectsOf(it.sale)));
         return result;

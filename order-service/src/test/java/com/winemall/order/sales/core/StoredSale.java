@@ -79,7 +79,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     final Map<OrderId, Draw.State> states = new HashMap<>();
 
     private final StoredBallot ballot =
-            new StoredBallot(lot -> states.get(lot.orderId()) == Draw.State.ENDED ? 0 : lot.granted());
+            new StoredBallot(
+                    lot -> states.get(lot.orderId()) == Draw.State.ENDED ? 0 : lot.granted());
 
     final List<Wish> openWishes = new ArrayList<>();
     final List<Wish> decidedWishes = new ArrayList<>();
@@ -229,7 +230,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
-        var locked = new LockedShares(new Offer(List.of(sale)), _ -> holdingsOf(customer), context());
+        var locked =
+                new LockedShares(new Offer(List.of(sale)), _ -> holdingsOf(customer), context());
         var result = rule.apply(locked.of(customer));
         store(locked.effectsOf(sale));
         return result;

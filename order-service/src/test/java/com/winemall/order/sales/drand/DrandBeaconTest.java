@@ -101,7 +101,8 @@ class DrandBeaconTest {
     }
 
     private String signing(String signature) {
-        return relay(200, "{\"round\":1000,\"randomness\":\"00\",\"signature\":\"" + signature + "\"}");
+        return relay(
+                200, "{\"round\":1000,\"randomness\":\"00\",\"signature\":\"" + signature + "\"}");
     }
 
     private String relay(int status, String body) {

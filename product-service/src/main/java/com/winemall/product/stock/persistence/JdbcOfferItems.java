@@ -1,10 +1,10 @@
 package com.winemall.product.stock.persistence;
 
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.stock.OfferItems;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import com.winemall.contracts.ProductId;
 import org.springframework.stereotype.Repository;
 
 @Repository

@@ -25,8 +25,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /// Measures a release or a coupon campaign as a crowd of open pages causes it. The pages arrive
 /// until shortly before the start, and all click in its first second. One in ten wins, and the
@@ -75,7 +75,10 @@ public final class CrowdBench {
         int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
         var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
         var name = "Crowd " + start;
-        var wines = IntStream.range(0, kind == Sale.Kind.RELEASE ? wineCount : 0).mapToObj(it -> offers.wine("Crowd " + it, units)).toList();
+        var wines =
+                IntStream.range(0, kind == Sale.Kind.RELEASE ? wineCount : 0)
+                        .mapToObj(it -> offers.wine("Crowd " + it, units))
+                        .toList();
         var id =
                 switch (kind) {
                     case RELEASE -> offers.plannedOffer("Crowd", wines, units, start);

@@ -130,7 +130,10 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
         call(session, "Runtime.enable", Map.of());
         if (sale.wines().size() > 1) {
             call(session, "Page.enable", Map.of());
-            call(session, "Page.addScriptToEvaluateOnNewDocument", Map.of("source", sale.rememberChoice()));
+            call(
+                    session,
+                    "Page.addScriptToEvaluateOnNewDocument",
+                    Map.of("source", sale.rememberChoice()));
         }
         call(session, "Page.navigate", Map.of("url", shop.resolve(sale.page()).toString()));
         Load.awaitMoment(

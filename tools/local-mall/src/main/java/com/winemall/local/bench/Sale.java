@@ -1,15 +1,17 @@
 package com.winemall.local.bench;
 
-import java.time.Instant;
-import java.util.stream.Stream;
 import static java.util.stream.Collectors.joining;
+
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A release or a coupon campaign that a crowd waits for.
 ///
 /// @param wines the ids of the release's wines; empty for a campaign
 /// @param units bottles of each wine, or coupons
-public record Sale(Kind kind, String id, String name, List<String> wines, int units, Instant start) {
+public record Sale(
+        Kind kind, String id, String name, List<String> wines, int units, Instant start) {
 
     public enum Kind {
         RELEASE,
@@ -53,7 +55,10 @@ public record Sale(Kind kind, String id, String name, List<String> wines, int un
     /// The answers that the page needs to show. It asks for those that are not in its document.
     List<String> answers() {
         return isRelease()
-                ? Stream.concat(Stream.of(state(), "/api/closure", "/api/fulfilment"), wines.stream().map(it -> "/api/products/" + it)).toList()
+                ? Stream.concat(
+                                Stream.of(state(), "/api/closure", "/api/fulfilment"),
+                                wines.stream().map(it -> "/api/products/" + it))
+                        .toList()
                 : List.of("/api/closure", "/api/coupons?size=100", state());
     }
 }

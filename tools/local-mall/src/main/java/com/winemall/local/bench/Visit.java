@@ -205,10 +205,7 @@ final class Visit {
         results.setback("entry sent as a request");
         var response =
                 tab.send(
-                        "POST",
-                        sale.entries(),
-                        "{" + choice + "}",
-                        Map.of("Idempotency-Key", key));
+                        "POST", sale.entries(), "{" + choice + "}", Map.of("Idempotency-Key", key));
         return new Answer(response.status(), response.text(), false);
     }
 

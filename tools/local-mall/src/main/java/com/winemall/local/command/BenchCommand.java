@@ -68,7 +68,10 @@ public final class BenchCommand implements Callable<Integer> {
                     "For release and coupons: open pages, of which one in ten wins (default: ${DEFAULT-VALUE}).")
     int pages = PAGES_MAX;
 
-    @Option(names = "--wines", description = "For release: its wines, each of which every page asks for (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--wines",
+            description =
+                    "For release: its wines, each of which every page asks for (default: ${DEFAULT-VALUE}).")
     int wines = 1;
 
     @Option(

@@ -8,6 +8,8 @@ import com.winemall.local.client.Mailbox;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.SignUps;
 import com.winemall.local.demo.AllocationDemo;
+import com.winemall.local.demo.BallotDemo;
+import com.winemall.local.demo.BallotVerifier;
 import com.winemall.local.demo.BotsDemo;
 import com.winemall.local.demo.CounterDemo;
 import com.winemall.local.demo.CouponDemo;
@@ -15,10 +17,12 @@ import com.winemall.local.demo.OrderDemo;
 import com.winemall.local.demo.PickupDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SaleEventDemo;
+import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,10 +31,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import java.sql.SQLException;
-import com.winemall.local.demo.BallotDemo;
-import com.winemall.local.demo.BallotVerifier;
-import com.winemall.local.parts.Part;
 import picocli.CommandLine.Spec;
 
 /// Customers order a wine until it is sold out; then the result is checked.
@@ -226,7 +226,8 @@ public final class DemoCommand implements Callable<Integer> {
                             + " orders are those that the verifier computes. Needs Node.js.")
     int ballot() throws InterruptedException, IOException, SQLException {
         if (!BallotVerifier.canRun()) {
-            throw new Failure("The verifier of ballots needs Node.js 20 or newer. Install it first.");
+            throw new Failure(
+                    "The verifier of ballots needs Node.js 20 or newer. Install it first.");
         }
         var context = Context.current();
         var instances = context.parts().instances("order-service");

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import java.util.function.BooleanSupplier;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A ballot of three wines loses Redis, its beacon and order-service, and still ends with the
 /// orders that the published verifier computes.
@@ -36,7 +36,8 @@ public final class BallotDemo extends Demo {
     private static final int WINS_MAX = 2;
     private static final int AT_ONCE = 16;
 
-    /// A customer can ask for one bottle of the first wine, two of the second and three of the third.
+    /// A customer can ask for one bottle of the first wine, two of the second and three of the
+    /// third.
     private static final List<Integer> BOTTLES = List.of(6, 11, 19);
 
     private static final Duration TIME_TO_ENTER = Duration.ofSeconds(30);
@@ -104,38 +105,64 @@ public final class BallotDemo extends Demo {
     }
 
     private void plan() throws InterruptedException {
-        step("A ballot offers three wines with %s bottles. A person can win %d of the wines.", BOTTLES, WINS_MAX);
+        step(
+                "A ballot offers three wines with %s bottles. A person can win %d of the wines.",
+                BOTTLES, WINS_MAX);
         var offers = new Offers(mall, admin);
         wines = BOTTLES.stream().map(bottles -> offers.wine("Drawn", bottles)).toList();
         var items =
                 IntStream.range(0, wines.size())
-                        .mapToObj(i -> Map.<String, Object>of("productId", wines.get(i), "quantity", BOTTLES.get(i), "perCustomer", i + 1))
+                        .mapToObj(i ->
+                                Map.<String, Object>of(
+                                        "productId",
+                                        wines.get(i),
+                                        "quantity",
+                                        BOTTLES.get(i),
+                                        "perCustomer",
+                                        i + 1))
                         .toList();
         var now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         var until = now.plus(TIME_TO_ENTER);
         Map<String, Object> terms =
                 Map.of(
-                        "entriesUntil", until.toString(),
-                        "drawAt", until.plus(UNTIL_DRAW).toString(),
-                        "winsMax", WINS_MAX,
-                        "usesBeacon", true);
+                        "entriesUntil",
+                        until.toString(),
+                        "drawAt",
+                        until.plus(UNTIL_DRAW).toString(),
+                        "winsMax",
+                        WINS_MAX,
+                        "usesBeacon",
+                        true);
         Map<String, Object> ballot =
                 Map.of(
-                        "kind", "BALLOT",
-                        "name", "Ballot " + now,
-                        "items", items,
-                        "startsAt", now.toString(),
-                        "endsAt", now.plus(Duration.ofHours(1)).toString(),
-                        "paymentWindow", TIME_TO_PAY.toString(),
-                        "ballot", terms);
+                        "kind",
+                        "BALLOT",
+                        "name",
+                        "Ballot " + now,
+                        "items",
+                        items,
+                        "startsAt",
+                        now.toString(),
+                        "endsAt",
+                        now.plus(Duration.ofHours(1)).toString(),
+                        "paymentWindow",
+                        TIME_TO_PAY.toString(),
+                        "ballot",
+                        terms);
         id = mall.post("/api/events", admin, ballot).expect(201).body().get("id").asString();
         await(
                 "all wines are open for entries",
-                () -> read(path()).path("items").valueStream().allMatch(it -> is(it, "status", "OPEN")));
+                () ->
+                        read(path())
+                                .path("items")
+                                .valueStream()
+                                .allMatch(it -> is(it, "status", "OPEN")));
     }
 
     private void customersEnter(List<Customer> customers) {
-        step("%d customers enter, %d change their entry, and %d withdraw.", CUSTOMERS, CHANGES, WITHDRAWALS);
+        step(
+                "%d customers enter, %d change their entry, and %d withdraw.",
+                CUSTOMERS, CHANGES, WITHDRAWALS);
         atOnce(customers, it -> enter(it, customers.indexOf(it)));
         atOnce(customers.subList(0, CHANGES), it -> enter(it, customers.indexOf(it) + 1));
         int staying = CUSTOMERS - WITHDRAWALS;
@@ -158,7 +185,9 @@ public final class BallotDemo extends Demo {
         var items =
                 IntStream.range(0, wines.size())
                         .filter(i -> units.get(i) > 0)
-                        .mapToObj(i -> Map.<String, Object>of("productId", wines.get(i), "quantity", units.get(i)))
+                        .mapToObj(i ->
+                                Map.<String, Object>of(
+                                        "productId", wines.get(i), "quantity", units.get(i)))
                         .toList();
         var entry = Map.of("items", items, "acceptsFewer", choice % 5 < 3);
         return mall.post(path() + "/entries", customer.accessToken(), entry).expect(202);
@@ -166,12 +195,17 @@ public final class BallotDemo extends Demo {
 
     /// Returns the event as an entrant can save it before the draw.
     private JsonNode theListCloses() throws InterruptedException {
-        await("the list is published", TIME_TO_ENTER, () -> read(path()).path("ballot").has("listHash"));
+        await(
+                "the list is published",
+                TIME_TO_ENTER,
+                () -> read(path()).path("ballot").has("listHash"));
         Map<String, List<Integer>> lots = new HashMap<>();
         for (var line : read(path() + "/lots").asString().lines().toList()) {
             var lot = JsonMapper.shared().readTree(line);
             if (lot.has("person")) {
-                lots.put(lot.get("person").asString(), lot.get("units").valueStream().map(JsonNode::asInt).toList());
+                lots.put(
+                        lot.get("person").asString(),
+                        lot.get("units").valueStream().map(JsonNode::asInt).toList());
             }
         }
         check("lots in the list", CUSTOMERS - WITHDRAWALS, lots.size());
@@ -230,15 +264,31 @@ public final class BallotDemo extends Demo {
 
     private void winnersPay(List<Customer> winners, Customer sleeper) throws InterruptedException {
         step("The %d winners read their mails, and all but one pay.", winners.size());
-        await("they are mailed", "winners mailed once", winners.size(), () -> mailed(winners, "ORDER_ACCEPTED").size());
+        await(
+                "they are mailed",
+                "winners mailed once",
+                winners.size(),
+                () -> mailed(winners, "ORDER_ACCEPTED").size());
         var payers = winners.stream().filter(it -> !it.equals(sleeper)).toList();
-        check("orders paid", payers.size(), atOnce(payers, this::pay).stream().filter(it -> is(it, "status", "PREPARING")).count());
+        check(
+                "orders paid",
+                payers.size(),
+                atOnce(payers, this::pay).stream()
+                        .filter(it -> is(it, "status", "PREPARING"))
+                        .count());
     }
 
     private void theOthersAreTold(List<Customer> winners) throws InterruptedException {
         var others = entrants.values().stream().filter(it -> !winners.contains(it)).toList();
-        await("the others are mailed", "other entrants mailed once", others.size(), () -> mailed(others, "BALLOT_LOST").size());
-        var last = mailed(winners, "ORDER_ACCEPTED").stream().max(Comparator.naturalOrder()).orElse(Instant.MAX);
+        await(
+                "the others are mailed",
+                "other entrants mailed once",
+                others.size(),
+                () -> mailed(others, "BALLOT_LOST").size());
+        var last =
+                mailed(winners, "ORDER_ACCEPTED").stream()
+                        .max(Comparator.naturalOrder())
+                        .orElse(Instant.MAX);
         check(
                 "others mailed before the last winner",
                 0,
@@ -252,15 +302,27 @@ public final class BallotDemo extends Demo {
                         .filter(it -> winsOf(customerAt(it)).size() < WINS_MAX)
                         .findFirst()
                         .orElseThrow();
-        step("One bottle is not paid for. By the verifier's places, it is due to place %d.", next.place());
+        step(
+                "One bottle is not paid for. By the verifier's places, it is due to place %d.",
+                next.place());
         var heir = customerAt(next);
         var bottle = winsOf(sleeper);
         BooleanSupplier isServed =
-                () -> orders().stream().anyMatch(it -> is(it, "customerId", heir.id()) && linesOf(it).equals(bottle));
+                () ->
+                        orders().stream()
+                                .anyMatch(it ->
+                                        is(it, "customerId", heir.id())
+                                                && linesOf(it).equals(bottle));
         await("that lot has an order", TIME_TO_PAY, isServed);
-        check("the next lot has bought the unpaid bottle", isServed.getAsBoolean() && is(pay(heir), "status", "PREPARING"));
+        check(
+                "the next lot has bought the unpaid bottle",
+                isServed.getAsBoolean() && is(pay(heir), "status", "PREPARING"));
         mall.post(path() + "/close", admin, Map.of()).expect(200);
-        await("all bottles are sold", "bottles left", 0, () -> wines.stream().mapToLong(it -> stock(it, "onHand")).sum());
+        await(
+                "all bottles are sold",
+                "bottles left",
+                0,
+                () -> wines.stream().mapToLong(it -> stock(it, "onHand")).sum());
     }
 
     /// Pays the customer's newest order, and returns it.
@@ -272,7 +334,9 @@ public final class BallotDemo extends Demo {
 
     /// Returns the times of sending, for those customers who have exactly one mail of this kind.
     private List<Instant> mailed(List<Customer> customers, String kind) {
-        return atOnce(customers, it -> mailed(it, kind)).stream().flatMap(Optional::stream).toList();
+        return atOnce(customers, it -> mailed(it, kind)).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<Instant> mailed(Customer customer, String kind) {
@@ -298,7 +362,10 @@ public final class BallotDemo extends Demo {
     private static Map<String, Integer> linesOf(JsonNode order) {
         return order.get("lines")
                 .valueStream()
-                .collect(Collectors.toMap(it -> it.get("productId").asString(), it -> it.get("quantity").asInt()));
+                .collect(
+                        Collectors.toMap(
+                                it -> it.get("productId").asString(),
+                                it -> it.get("quantity").asInt()));
     }
 
     private List<JsonNode> orders() {

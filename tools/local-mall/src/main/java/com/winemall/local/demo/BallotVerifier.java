@@ -55,7 +55,12 @@ public record BallotVerifier(Path project) {
                     new String(process.getInputStream().readAllBytes(), UTF_8)
                             .lines()
                             .map(line -> line.split(" ", -1))
-                            .map(it -> new Place(it[0], Integer.parseInt(it[1]), it[2], Integer.parseInt(it[3])))
+                            .map(it ->
+                                    new Place(
+                                            it[0],
+                                            Integer.parseInt(it[1]),
+                                            it[2],
+                                            Integer.parseInt(it[3])))
                             .toList();
             var words = new String(process.getErrorStream().readAllBytes(), UTF_8);
             return new Verdict(process.waitFor() == 0, words, places);

@@ -3,8 +3,13 @@ package com.winemall.local.demo;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.parts.Parts;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,11 +25,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.io.IOException;
-import java.net.Socket;
-import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import com.winemall.local.parts.Parts;
 import tools.jackson.databind.JsonNode;
 
 /// Prints its steps, waits for their results, and ends with a table of expected and actual values.

@@ -31,13 +31,20 @@ final class Chain {
 
     static Map<String, Object> description() {
         return Map.of(
-                "public_key", HEX.formatHex(new P2(key()).compress()),
-                "period", PERIOD_SECONDS,
-                "genesis_time", GENESIS_SECOND,
-                "hash", HASH,
-                "groupHash", "00".repeat(32),
-                "schemeID", "bls-unchained-g1-rfc9380",
-                "metadata", Map.of("beaconID", NAME));
+                "public_key",
+                HEX.formatHex(new P2(key()).compress()),
+                "period",
+                PERIOD_SECONDS,
+                "genesis_time",
+                GENESIS_SECOND,
+                "hash",
+                HASH,
+                "groupHash",
+                "00".repeat(32),
+                "schemeID",
+                "bls-unchained-g1-rfc9380",
+                "metadata",
+                Map.of("beaconID", NAME));
     }
 
     static long latestAt(Instant time) {

@@ -31,14 +31,16 @@ class BeaconSimulatorTest {
 
         assertThat(Path.of("../../order-service/src/main/resources/application-local.yaml"))
                 .content()
-                .contains(chain.required("hash").asString(), chain.required("public_key").asString());
+                .contains(
+                        chain.required("hash").asString(), chain.required("public_key").asString());
     }
 
     /// The pages' tests verify the same signature with drand's own client.
     @Test
     void a_round_is_signed_as_drand_signs_it() {
         assertThat(get("/public/777").body().path("signature").asString())
-                .isEqualTo("8f93f86a57568aac12e0e42eaeec846474dcffc0afd538a180096c70a4845925243408d59b7a0b9b94f578fce5a6e306");
+                .isEqualTo(
+                        "8f93f86a57568aac12e0e42eaeec846474dcffc0afd538a180096c70a4845925243408d59b7a0b9b94f578fce5a6e306");
     }
 
     @Test

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param confirmedBefore if present, the release admits accounts that were confirmed before then
 /// @param boughtBefore if true, the release admits customers who have bought before
 /// @param over true if it has ended, was closed or was called off
-/// @param soldOut true if a release has no free unit, and keeps none for a later tier, or
-///   if a ballot takes no more entries
+/// @param soldOut true if a release has no free unit, and keeps none for a later tier, or if a
+///   ballot takes no more entries
 /// @param calledOff the merchant's message, if the sale was cancelled
 public record SaleLookup(
         SaleId id,
