@@ -51,7 +51,8 @@ public record OfferRules(LockedOffer offer) {
         }
         var first = offer.first();
         if (!sells(first, plans.getFirst().productId())) {
-            if (first.records.isTransferTarget()) {
+            // The HTTP API lets a release of one wine change it in any case.
+            if (offer.items().size() > 1 && first.records.isTransferTarget()) {
                 return Optional.of(new Refusal.IsTransferTarget());
             }
             if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {

@@ -124,14 +124,18 @@ record JdbcSaleRecords(
         return orderCounts(jdbc, List.of(id));
     }
 
-    /// An order that has lost its lines of these items counts as cancelled.
+    /// An order that has lost its lines of these items counts as cancelled. One that was sent and
+    /// refunded in full still counts as sent.
     static OrderCounts orderCounts(JdbcClient jdbc, List<SaleId> items) {
         return jdbc.sql(
                         """
                         select count(*) filter (where has_lines and not is_ended and not has_left) as open,
                                count(*) filter (where is_cancelled or not has_lines) as cancelled,
                                coalesce(array_agg(id order by id) filter (where has_lines and has_left), '{}') as sent
-                        from (select id, is_ended, has_left, is_cancelled, sum(quantity) > 0 as has_lines
+                        from (select id, is_ended, has_left, is_cancelled,
+                                     sum(quantity) > 0 or has_left and not exists (
+                                         select from sale_order other
+                                         where other.id = sale_order.id and other.quantity > 0) as has_lines
                               %s
                               group by id, is_ended, has_left, is_cancelled) as counted
                         """
