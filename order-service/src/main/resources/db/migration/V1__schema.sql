@@ -489,6 +489,8 @@ create view sale_order as
 select id, item.sale_id, customer_order.sale_id as offer_id, customer_id, status, payment_due_at,
        (line ->> 'quantity')::integer as quantity,
        status = 'PENDING' as is_undecided,
+       case when origin = 'BALLOT' and status = 'NOTPAYED' and told_at is null
+            then placed_at end as untold_since,
        status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING') as is_unpaid,
        status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
        status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') as is_ended,

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
 import com.winemall.order.OrderServiceTest;
@@ -114,6 +116,14 @@ class BallotIT {
                     order.orderId(),
                     new PricedLine(wine, LocalizedText.of("Rare"), 9_000, 1),
                     Shop.WINDOW);
+        }
+        try (var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
+            orders.forEach(it ->
+                    replies.send(
+                            new WinnerTold(
+                                    new CommandId(it.orderId() + "/told"),
+                                    it.orderId(),
+                                    Instant.now())));
         }
         assertThat(notices.await(2, it -> it.saleId().equals(ballot)))
                 .extracting(QueueEvent::customerId)

@@ -8,6 +8,7 @@ import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotFile;
 import com.winemall.order.sales.core.BallotLot;
 import com.winemall.order.sales.core.BallotRecords;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -39,6 +40,12 @@ final class SimulatedBallot implements BallotRecords {
     @Override
     public void create() {
         progress = Ballot.NEW;
+    }
+
+    /// In the simulation, the mail to a winner leaves at once.
+    @Override
+    public boolean hasUntoldWinners(Instant since) {
+        return false;
     }
 
     @Override

@@ -3,6 +3,7 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,9 @@ public interface BallotRecords {
     void create();
 
     Lottery lottery();
+
+    /// Returns whether an order that was won after this time still waits for its mail.
+    boolean hasUntoldWinners(Instant since);
 
     Ballot progress();
 

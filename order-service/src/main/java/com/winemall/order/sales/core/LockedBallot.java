@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.sales.core.Ballot.Cursor;
 import com.winemall.order.sales.core.Ballot.Step;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,9 @@ public final class LockedBallot {
 
     /// A ballot waits for days, so it looks for work this many times less often than an ended sale.
     private static final int IDLE_INTERVALS = 5;
+
+    /// A winner's mail that is stuck holds up the other entrants' mails only for this long.
+    private static final Duration WINNERS_LEAD_MAX = Duration.ofHours(1);
 
     private final LockedOffer offer;
     private final LockedSale first;
@@ -223,7 +227,8 @@ public final class LockedBallot {
     /// Only one page is sent in each interval, so that no message of an order waits behind many.
     private void tell() {
         dueAt = first.now.plus(first.times.returnInterval());
-        if (offer.items().stream().anyMatch(it -> it.records.hasUndecidedOrders())) {
+        if (offer.items().stream().anyMatch(it -> it.records.hasUndecidedOrders())
+                || records.hasUntoldWinners(first.now.minus(WINNERS_LEAD_MAX))) {
             return;
         }
         var entries = records.entries(cursor.after(), sizes.notices());

@@ -16,6 +16,7 @@ import com.winemall.order.sales.core.BallotLot;
 import com.winemall.order.sales.core.BallotRecords;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -49,6 +50,14 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     public void create() {
         lotteries.create(offer.value());
         store(Ballot.NEW);
+    }
+
+    @Override
+    public boolean hasUntoldWinners(Instant since) {
+        return sql("select exists (select from sale_order where offer_id = :offer and untold_since > :since)")
+                .param("since", utc(since))
+                .query(Boolean.class)
+                .single();
     }
 
     @Override

@@ -104,7 +104,7 @@ class EntryController {
             return ResponseEntity.ok(requests.of(sale).entryOf(sale, caller));
         } catch (ProblemException e) {
             // Browsers log each 404 as an error.
-            if (optional && e.problem() == SaleProblem.ENTRY_NOT_FOUND) {
+            if (optional && e.problem().equals(SaleProblem.ENTRY_NOT_FOUND)) {
                 return ResponseEntity.noContent().build();
             }
             throw e;

@@ -3,6 +3,7 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,6 +36,11 @@ final class StoredBallot implements BallotRecords {
     @Override
     public void create() {
         created++;
+    }
+
+    @Override
+    public boolean hasUntoldWinners(Instant since) {
+        return false;
     }
 
     @Override
