@@ -287,7 +287,7 @@ class WebSocketIT {
     void a_large_frame_ends_the_connection() {
         var page = open();
 
-        page.say("x".repeat(2_000));
+        page.say("x".repeat(2_049));
 
         assertThat(page.closed()).isEqualTo(1009);
     }

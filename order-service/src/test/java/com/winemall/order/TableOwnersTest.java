@@ -57,6 +57,7 @@ class TableOwnersTest {
                             "sale_entry",
                             "order_review",
                             "pool",
+                            "pool_item",
                             "pool_second",
                             "pool_total",
                             "place",

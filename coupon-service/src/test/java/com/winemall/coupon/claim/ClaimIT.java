@@ -616,15 +616,14 @@ class ClaimIT {
                         "lot",
                         ids.next().toString(),
                         "",
-                        "1",
+                        "0",
                         "0",
                         "",
                         "ticket",
                         "",
                         "1000000",
                         "",
-                        "",
-                        "");
+                        "[{\"item\":0,\"quantity\":1,\"size\":1}]");
         var reply = (List<?>) ((List<?>) answer.getLast()).getFirst();
         return reply.getFirst().toString();
     }

@@ -15,7 +15,7 @@ class BallotInvariants {
                 AuditRule.BALLOT_WITHIN_LIMITS,
                 """
                 with win as (
-                    select lot.*, %s as ordered from ballot_lot lot
+                    select offer_id, sale_id, customer_id, %s as ordered from ballot_lot lot
                     where granted > 0 and (:all or offer_id = any(:ids::uuid[])))
                 select win.offer_id, sale.id || ' has ' || quantity || ', its orders ' || sum(ordered)
                 from win join sale on sale.id = win.sale_id

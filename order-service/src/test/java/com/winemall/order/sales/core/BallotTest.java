@@ -250,8 +250,11 @@ class BallotTest {
         runTo(Step.TELLING);
         records.hasUndecidedOrders = true;
         step();
-        assertThat(notices).isEmpty();
         records.hasUndecidedOrders = false;
+        tables.hasUntoldWinners = true;
+        step();
+        assertThat(notices).isEmpty();
+        tables.hasUntoldWinners = false;
 
         step();
         ballot(LockedBallot::handleDue);

@@ -20,6 +20,7 @@ final class StoredBallot implements BallotRecords {
 
     final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
     final NavigableMap<String, BallotLot> lots = new TreeMap<>();
+    boolean hasUntoldWinners;
     final Set<CustomerId> former = new HashSet<>();
     final List<String> list = new ArrayList<>();
     final List<String> result = new ArrayList<>();
@@ -40,7 +41,7 @@ final class StoredBallot implements BallotRecords {
 
     @Override
     public boolean hasUntoldWinners(Instant since) {
-        return false;
+        return hasUntoldWinners;
     }
 
     @Override
