@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import com.winemall.local.bench.Choice;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.
@@ -96,11 +97,11 @@ class RealPageIT {
     @Test
     void a_winner_of_six_wines(Page page) throws Exception {
         var wines = IntStream.range(0, 6).mapToObj(it -> offers.wine("Real " + it, 2)).toList();
-        var id = offers.plannedOffer("Real", wines, 2, Instant.now().plusSeconds(600));
+        var id = offers.plannedOffer("Real", wines, 2, 1, Instant.now().plusSeconds(600));
         MALL.client().post("/api/events/" + id + "/open", MALL.admin(), Map.of()).expect(200);
         var sale = new Sale(Sale.Kind.RELEASE, id, "", wines, 2, Instant.now());
         setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));
-        page.addInitScript(sale.rememberChoice());
+        page.addInitScript(Choice.oneOfEach(sale).script());
 
         open(page, sale);
         page.locator(".offer-bar .primary").click();

@@ -27,7 +27,7 @@ public final class RecordedVisit {
         try (var crawler = new Tab(network, results, _ -> {});
                 var tab = new Tab(network, results, sent::add);
                 var provider = HttpClient.newHttpClient()) {
-            var visit = new Visit(sale, tab, results, provider);
+            var visit = new Visit(Choice.oneOfEach(sale), tab, results, provider);
             visit.open(login, Visit.Arrival.valueOf(arrival), Assets.of(crawler, sale.page()));
             var order = visit.click(Tab.now());
             if (order != null) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /// Measures a release or a coupon campaign as a crowd of open pages causes it. The pages arrive
@@ -81,7 +82,7 @@ public final class CrowdBench {
                         .toList();
         var id =
                 switch (kind) {
-                    case RELEASE -> offers.plannedOffer("Crowd", wines, units, start);
+                    case RELEASE -> offers.plannedOffer("Crowd", wines, units, wineCount > 1 ? Choice.LIMIT : 1, start);
                     case COUPONS ->
                             offers.campaign(name, units, Map.of("validFrom", start.toString()));
                 };
@@ -149,7 +150,8 @@ public final class CrowdBench {
         long start = plan.sale().start().toEpochMilli();
         var login = plan.customers().get(number);
         try (var tab = new Tab(new Network(gateways, number), results, _ -> {})) {
-            var visit = new Visit(plan.sale(), tab, results, provider);
+            var choice = Choice.any(plan.sale(), ThreadLocalRandom.current());
+            var visit = new Visit(choice, tab, results, provider);
             tab.idleUntil(
                     between(Math.min(now() + FIRST_ARRIVAL, start - ALL_WAIT), start - ALL_WAIT));
             visit.open(login, plan.visitors().arrivalOf(number), assets);
@@ -298,7 +300,7 @@ public final class CrowdBench {
         return results.errors.isEmpty()
                 && results.withoutPage.get() == 0
                 && results.answers.count() == pages
-                && results.wins.count() == sale.units();
+                && (sale.hasSeveralWines() ? offers.isSoldOutTo(sale.id(), results.wins.count()) : results.wins.count() == sale.units());
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are no dependency

@@ -128,12 +128,12 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
                         .path("sessionId")
                         .asString();
         call(session, "Runtime.enable", Map.of());
-        if (sale.wines().size() > 1) {
+        if (sale.hasSeveralWines()) {
             call(session, "Page.enable", Map.of());
             call(
                     session,
                     "Page.addScriptToEvaluateOnNewDocument",
-                    Map.of("source", sale.rememberChoice()));
+                    Map.of("source", Choice.oneOfEach(sale).script()));
         }
         call(session, "Page.navigate", Map.of("url", shop.resolve(sale.page()).toString()));
         Load.awaitMoment(

@@ -1,7 +1,5 @@
 package com.winemall.local.bench;
 
-import static java.util.stream.Collectors.joining;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +20,10 @@ public record Sale(
         return kind == Kind.RELEASE;
     }
 
+    boolean hasSeveralWines() {
+        return wines.size() > 1;
+    }
+
     /// The address of the page on which the crowd waits.
     public String page() {
         return isRelease() ? "/events/" + id : "/coupons";
@@ -34,22 +36,6 @@ public record Sale(
 
     String entries() {
         return isRelease() ? state() + "/entries" : "/api/coupon-campaigns/" + id + "/claims";
-    }
-
-    /// The fields of an entry's JSON. Each customer asks for one bottle of each wine.
-    String choice() {
-        if (wines.size() <= 1) {
-            return isRelease() ? "\"quantity\":1" : "";
-        }
-        return wines.stream()
-                .map(it -> "{\"productId\":\"" + it + "\",\"quantity\":1}")
-                .collect(joining(",", "\"items\":[", "],\"acceptsFewer\":true"));
-    }
-
-    /// A script with which a browser remembers that choice, as it does after an earlier visit.
-    public String rememberChoice() {
-        return "localStorage['chosen:%s'] = JSON.stringify({quantities: {%s}, acceptsFewer: true})"
-                .formatted(id, wines.stream().map(it -> "'" + it + "': 1").collect(joining(", ")));
     }
 
     /// The answers that the page needs to show. It asks for those that are not in its document.

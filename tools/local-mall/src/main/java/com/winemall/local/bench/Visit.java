@@ -40,6 +40,7 @@ final class Visit {
     }
 
     private final Sale sale;
+    private final String choice;
     private final Tab tab;
     private final Results results;
     private final HttpClient provider;
@@ -51,8 +52,9 @@ final class Visit {
     private boolean isPayable;
 
     /// @param provider for the payment provider's page
-    Visit(Sale sale, Tab tab, Results results, HttpClient provider) {
-        this.sale = sale;
+    Visit(Choice choice, Tab tab, Results results, HttpClient provider) {
+        this.sale = choice.sale();
+        this.choice = choice.fields();
         this.tab = tab;
         this.results = results;
         this.provider = provider;
@@ -188,7 +190,6 @@ final class Visit {
     }
 
     private Answer enterOnce(String key) {
-        var choice = sale.choice();
         tab.say(
                 "{\"type\":\"enter\",\"id\":1,\"path\":\""
                         + sale.entries()

@@ -82,9 +82,17 @@ public final class Offers {
     }
 
     /// Plans a release with this many units of each wine, and returns its id.
-    public String plannedOffer(String name, List<String> wines, int units, Instant start) {
+    public String plannedOffer(String name, List<String> wines, int units, int perCustomer, Instant start) {
         var items = wines.stream().map(it -> Map.of("productId", it, "quantity", units)).toList();
-        return plan(name, start, Map.of("items", items));
+        return plan(name, start, Map.of("items", items, "perCustomer", perCustomer));
+    }
+
+    /// Whether a release has given all its bottles to exactly so many customers.
+    public boolean isSoldOutTo(String event, int customers) {
+        var path = "/api/events/" + event;
+        var status = mall.get(path, null).expect(200).body().get("status");
+        var admitted = mall.get(path + "/statistics", null).expect(200).body().get("admitted");
+        return status.asString().equals("SOLD_OUT") && admitted.asInt() == customers;
     }
 
     private String plan(String name, Instant start, Map<String, Object> terms) {
