@@ -90,7 +90,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
         </>
       )}
       {entry && <LotReceipt event={id} />}
-      {ballot.listHash && <BallotProof release={event} />}
+      {ballot.listHash && <BallotProof release={event} items={items} />}
       <BallotRules event={event} ballot={ballot} />
     </>
   );

@@ -5,11 +5,15 @@ import { Failure } from "../../common/Failure";
 import { announcedHash } from "../../common/lottery";
 import { Away, get, isLoggedIn, Refused } from "../../common/session";
 import { useAction } from "../../common/useAction";
+import { titleOf } from "../../common/wineTexts";
 import { proofTexts as text, releaseTexts } from "../../messages/later";
+import type { OfferItem } from "../offer/OfferProps";
 import { doubtAbout, verifyBallot, type Sighting, type Verdict } from "./verifyBallot";
 
+type Props = { release: SaleEvent; items: OfferItem[] };
+
 /** Checks a ballot in the browser. The list can be large, so it is downloaded only on a click. */
-export function BallotProof({ release }: { release: SaleEvent }) {
+export function BallotProof({ release, items }: Props) {
   const { id, ballot } = release;
   if (!ballot?.listHash || !ballot.listClosedAt) return null;
   const seen = firstSighting(id, ballot.listHash);
@@ -25,7 +29,7 @@ export function BallotProof({ release }: { release: SaleEvent }) {
       ) : (
         <p class="notice danger">{text.wrong.LIST_CHANGED}</p>
       )}
-      <Check key={`${id}:${isDrawn}`} {...{ release, ballot, seen, isDrawn }} />
+      <Check key={`${id}:${isDrawn}`} {...{ release, items, ballot, seen, isDrawn }} />
       <p>{text.neverProved}</p>
       <p>
         {text.listHash} <code>{seen.listHash.replace(/.{8}\B/g, "$& ")}</code>
@@ -44,14 +48,13 @@ export function BallotProof({ release }: { release: SaleEvent }) {
   );
 }
 
-type CheckProps = {
-  release: SaleEvent;
+type CheckProps = Props & {
   ballot: Api["BallotView"];
   seen: Sighting;
   isDrawn: boolean;
 };
 
-function Check({ release, ballot, seen, isDrawn }: CheckProps) {
+function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
   const [verdict, setVerdict] = useState<Verdict>();
   const [progress, setProgress] = useState(0);
   const { isBusy, problem, run } = useAction();
@@ -90,14 +93,16 @@ function Check({ release, ballot, seen, isDrawn }: CheckProps) {
       )}
       {isBusy && <progress value={progress} aria-label={text.title} />}
       <Failure of={problem} />
-      <div role="status">{verdict && <Result of={verdict} wines={wines} />}</div>
+      <div role="status">{verdict && <Result of={verdict} wines={wines} items={items} />}</div>
     </>
   );
 }
 
 const LOTS_PER_MEGABYTE = 4500;
 
-function Result({ of: verdict, wines }: { of: Verdict; wines: string[] }) {
+type ResultProps = { of: Verdict; wines: string[]; items: OfferItem[] };
+
+function Result({ of: verdict, wines, items }: ResultProps) {
   if (!verdict.isRight) {
     const reasons = { ...releaseTexts.receipt.wrong, ...text.wrong };
     return <p class="notice danger">{reasons[verdict.because]}</p>;
@@ -110,11 +115,13 @@ function Result({ of: verdict, wines }: { of: Verdict; wines: string[] }) {
       {own && (
         <ul>
           {own.units.map((asked, index) => {
+            const item = items.find((it) => it.productId === wines[index]);
+            const wine = item ? titleOf(item.wine) : String(index + 1);
             const place = places?.find((it) => it.productId === wines[index]);
             return (
               asked > 0 && (
                 <li>
-                  {text.asked({ wine: index + 1, asked })} {place && text.place(place)}
+                  {text.asked({ wine, asked })} {place && text.place(place)}
                 </li>
               )
             );
