@@ -1,14 +1,16 @@
 import { messages } from "../messages";
 import { useQuery } from "./router";
 
+type Props = { number: number; pages: number; parameter?: string };
+
 /**
  * Links to the first page, the last page and the neighbours of the current one. The page number is
- * in the URL parameter `page`, and counts from 0.
+ * in the URL, and counts from 0. A second list on the same page needs a `parameter` of its own.
  */
-export function Pagination({ number, pages }: { number: number; pages: number }) {
+export function Pagination({ number, pages, parameter = "page" }: Props) {
   const [query] = useQuery();
   const to = (page: number) => {
-    query.set("page", String(page));
+    query.set(parameter, String(page));
     return `?${query}`;
   };
   const shown = [...new Set([0, number - 1, number, number + 1, pages - 1])].filter(

@@ -7,6 +7,7 @@ import { Rows } from "../Rows";
 import { Since } from "../Since";
 import { text } from "../text";
 import { CustomerLink } from "../customer/CustomerLink";
+import { WineTitle } from "./ItemTable";
 
 /** The API does not list the values of these fields, so an unknown one is shown as it is. */
 const wordFor = (value: string, words: Record<string, string>) => words[value] ?? value;
@@ -38,6 +39,25 @@ export const Holders = ({ of, productId }: { of: string; productId: string }) =>
       },
     ]}
     none={text.noHolders}
+  />
+);
+
+/** Lists the lots of a ballot that have got an order, in the draw or later. */
+export const Winners = ({ of }: { of: string }) => (
+  <Rows
+    title={text.ballot.winners}
+    path={apiPath("/api/events/{id}/winners", { id: of, size: 25 })}
+    idOf={({ orderId, productId }) => orderId + productId}
+    columns={[
+      { title: text.wine, cell: ({ productId }) => <WineTitle id={productId} /> },
+      { title: text.place, cell: ({ place }) => place },
+      { title: text.customer, cell: ({ customerId }) => <CustomerLink id={customerId} /> },
+      { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
+      { title: text.state, cell: ({ orderStatus }) => wordFor(orderStatus, text.orderStates) },
+      { title: text.ballot.won, cell: ({ quantity }) => quantity, isAmount: true },
+    ]}
+    none={text.ballot.noWinners}
+    isPaged
   />
 );
 

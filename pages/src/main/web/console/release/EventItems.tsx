@@ -43,7 +43,9 @@ export function EventItems({ event, reload }: Props) {
           [text.price, ({ price }) => (price ? money(price) : text.offer.listPrice)],
           [text.perCustomer, (it) => number(it.perCustomer)],
           [text.left, (it) => `${number(it.remaining)} / ${number(it.quantity)}`],
-          [text.inQueue, (it) => (ballot ? "–" : number(it.waiting))],
+          ballot
+            ? [text.sides.held, (it) => number(it.unpaid ?? 0)]
+            : [text.inQueue, (it) => number(it.waiting)],
         ]}
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}

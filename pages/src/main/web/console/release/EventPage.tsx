@@ -17,7 +17,7 @@ import { Section } from "../Section";
 import { text } from "../text";
 import { CallOffButton, CallOffProgress } from "./CallOff";
 import { Ballot } from "./Ballot";
-import { Entries } from "./Entries";
+import { Entries, Winners } from "./Entries";
 import { EventItems } from "./EventItems";
 import { EventState } from "./EventState";
 import { RelatedEntries } from "./RelatedEntries";
@@ -58,6 +58,7 @@ export function EventPage({ id }: { id: string }) {
       {it.calledOff && <CallOffProgress of={id} />}
       {it.ballot && <Ballot event={it} ballot={it.ballot} />}
       <EventItems event={it} reload={event.reload} />
+      {it.ballot?.stage === "DRAWN" && <Winners of={id} />}
       {it.ballot && it.ballot.stage !== "PLANNED" && (
         <RelatedEntries of={id} isListOpen={!it.ballot.listHash && it.status !== "CLOSED"} />
       )}

@@ -94,7 +94,7 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
         </form>
       </Section>
       <Section title={text.asCustomersWillSee} span={6}>
-        <div class="stack plan-summary">
+        <div class="stack">
           <PlanPreview typed={typed} wine={wine} before={event} />
           <p class="soft">{event ? text.plan.changeDetail : detail}</p>
           {problem?.errors?.some(({ field }) => field === "ballot.usesBeacon") ? (

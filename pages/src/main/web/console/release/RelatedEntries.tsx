@@ -20,7 +20,7 @@ type Entry = Api["RelatedEntry"];
  * compares all entries, so the list is not polled.
  */
 export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen: boolean }) {
-  const page = Number(useQuery()[0].get("page") ?? 0);
+  const page = Number(useQuery()[0].get("related") ?? 0);
   const { data, isAway, problem } = useLoaded(
     apiPath("/api/events/{id}/related-entries", { id, page, size: 100 }),
   );
@@ -74,7 +74,7 @@ export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen:
         </Table>
       )}
       {data && data.page.totalPages > 1 && (
-        <Pagination number={page} pages={data.page.totalPages} />
+        <Pagination number={page} pages={data.page.totalPages} parameter="related" />
       )}
     </Section>
   );

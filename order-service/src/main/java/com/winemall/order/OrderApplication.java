@@ -141,6 +141,7 @@ public class OrderApplication {
                             AccessRules.reading(
                                     "/api/events/*/entries",
                                     "/api/events/*/holders",
+                                    "/api/events/*/winners",
                                     "/api/events/*/wishes"))
                     .hasRole("ADMIN");
             requests.requestMatchers(AccessRules.reading("/api/closure")).permitAll();

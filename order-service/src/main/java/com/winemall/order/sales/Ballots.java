@@ -1,6 +1,8 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotFile;
@@ -41,10 +43,24 @@ public interface Ballots {
 
     int countEntries(SaleId offer);
 
+    /// Returns the lots that have got an order, wine by wine in the order of their places.
+    List<Winner> winners(SaleId offer, long offset, int max);
+
+    long countWinners(SaleId offer);
+
     /// Returns some lines of a file, or empty after its last part.
     ///
     /// @param number from 1
     Optional<byte[]> part(SaleId offer, BallotFile.Kind file, int number);
+
+    /// @param quantity the units with which the order was placed
+    record Winner(
+            ProductId productId,
+            int place,
+            CustomerId customerId,
+            OrderId orderId,
+            int quantity,
+            String orderStatus) {}
 
     /// @param mailbox a hash by which staff find related entries
     record Entrant(BallotEntry entry, @Nullable String mailbox) {}

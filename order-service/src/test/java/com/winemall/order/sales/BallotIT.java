@@ -136,6 +136,17 @@ class BallotIT {
         await().until(() -> loser.get(path + "/entries/me").text("outcome"), "ADMITTED"::equals);
 
         assertThat(shop.visitor.get(path + "/admissions").content()).isEqualTo(result);
+        assertThat(shop.admin.get(path + "/winners").expect(200).at("/content"))
+                .hasSize(3)
+                .filteredOn(it ->
+                        it.path("productId")
+                                .asString()
+                                .equals(given.lines().getFirst().productId().toString()))
+                .map(it -> it.path("customerId").asString() + it.path("orderStatus").asString())
+                .containsExactly(given.customerId() + "CANCELLED", loser.id() + "PENDING");
+        assertThat(shop.admin.get(path + "/winners?size=1").number("/page/totalElements"))
+                .isEqualTo(3);
+        loser.get(path + "/winners").expect(403);
         assertThat(shop.brokenChecks()).noneMatch(it -> it.contains("BALLOT"));
         var forgery = "update ballot_entry set withdrawn = not withdrawn where customer_id = ?";
         jdbc.sql(forgery).param(loser.id().value()).update();

@@ -316,7 +316,7 @@ class ConsoleFormsIT {
                 openAction(page, "Correct the stock"), "Saved.", "quantity=-2", "reason=broken");
         page.navigate(address + "/console/events/before");
         assertEmptied(
-                openAction(page, "A delivery for this release"),
+                openAction(page, "A delivery for this sale"),
                 "The bottles are in stock.",
                 "received=6",
                 "reference=b");

@@ -719,7 +719,7 @@ class ConsoleIT {
 
         send(
                 page,
-                "A delivery for this release",
+                "A delivery for this sale",
                 "Add to stock",
                 Map.of("Delivered", "6", "Reference", "pallet"));
         assertThat(page.getByText("The bottles are in stock.")).isVisible();

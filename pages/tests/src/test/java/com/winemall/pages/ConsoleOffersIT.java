@@ -59,6 +59,7 @@ class ConsoleOffersIT {
         page.getByLabel("Minimum for an order").fill("2");
         page.getByLabel("Wines that one person can win").fill("1");
         page.getByLabel("Entries open").fill("2099-12-04T14:00");
+        assertThat(page.locator("[name=drawAt]")).hasAttribute("min", "2099-12-12T15:00");
         button(page, "Plan ballot").click();
 
         assertThat(page.locator("main")).containsText("The ballot is planned.");
@@ -140,6 +141,20 @@ class ConsoleOffersIT {
         assertThat(page.waitForDownload(button(page, "Download the list")::click).path())
                 .content()
                 .contains("\"person\"");
+    }
+
+    @Test
+    void a_drawn_ballot_lists_its_winners(Page page) {
+        closeList("DRAWN");
+        var winner = new HashMap<>(shop.console.list("/api/events/open/holders").getFirst());
+        winner.keySet().removeAll(List.of("number", "since", "paymentDueAt"));
+        winner.putAll(Map.of("productId", WINES.get(1), "place", 4));
+        shop.console.list("/api/events/" + FakeOffers.BALLOT + "/winners").add(winner);
+        open(page, BALLOT);
+
+        assertThat(page.locator("tr:has(a[href$='" + winner.get("orderId") + "'])"))
+                .containsText(FakeShop.text(shop.wines.get(WINES.get(1)), "title"));
+        assertThat(page.locator("main")).not().containsText("In the queue");
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
@@ -148,6 +149,33 @@ class JdbcBallots implements Ballots {
                         "select count(*) from ballot_entry where offer_id = :offer and not withdrawn")
                 .param("offer", offer.value())
                 .query(Integer.class)
+                .single();
+    }
+
+    @Override
+    public List<Winner> winners(SaleId offer, long offset, int max) {
+        return jdbc.sql(
+                        """
+                        select sale.product_id, place, customer_id, order_id, granted as quantity,
+                               (select status from sale_order where id = lot.order_id limit 1) as order_status
+                        from ballot_lot lot join sale on sale.id = lot.sale_id
+                        where lot.offer_id = :offer and granted > 0 and order_id is not null
+                        order by lot.sale_id, place
+                        offset :offset limit :max
+                        """)
+                .param("offer", offer.value())
+                .param("offset", offset)
+                .param("max", max)
+                .query(new SimplePropertyRowMapper<>(Winner.class))
+                .list();
+    }
+
+    @Override
+    public long countWinners(SaleId offer) {
+        return jdbc.sql(
+                        "select count(*) from ballot_lot where offer_id = :offer and granted > 0 and order_id is not null")
+                .param("offer", offer.value())
+                .query(Long.class)
                 .single();
     }
 

@@ -1,0 +1,40 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.order.sales.Ballots;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Shows staff who has won in a ballot, because its published result has only pseudonyms.
+@Tag(name = "EventReport")
+@RestController
+class WinnerController {
+
+    private final KnownSales known;
+    private final Ballots ballots;
+
+    WinnerController(KnownSales known, Ballots ballots) {
+        this.known = known;
+        this.ballots = ballots;
+    }
+
+    @Operation(summary = "List the winners of a ballot")
+    @GetMapping("/api/events/{id}/winners")
+    PageOf<Ballots.Winner> winners(@PathVariable UUID id, @Valid Paging paging) {
+        paging.refuseAfter();
+        var sale = known.get(id);
+        if (!sale.isBallot()) {
+            throw SaleProblem.notFound(id);
+        }
+        return PageOf.of(
+                ballots.winners(sale.id(), paging.offset(), paging.size()),
+                paging,
+                () -> ballots.countWinners(sale.id()));
+    }
+}
