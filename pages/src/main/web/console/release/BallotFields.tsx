@@ -9,6 +9,10 @@ const ENTRY_DAYS_MAX = 56;
 
 const minuteAfter = (typed: string) => typed && daysAfter(typed, 1 / (24 * 60));
 
+/** A beacon proves something only to entrants who have seen the closed list before the draw. */
+const earliestDraw = (listClosesAt: string, usesBeacon: boolean) =>
+  listClosesAt && usesBeacon ? daysAfter(listClosesAt, 1 / 24) : minuteAfter(listClosesAt);
+
 /** The times and the rules of a ballot. */
 export function BallotFields({ form }: { form: PlanForm }) {
   const { startsAt, entriesUntil, listClosesAt, drawAt, items, usesBeacon } = form.typed;
@@ -40,7 +44,7 @@ export function BallotFields({ form }: { form: PlanForm }) {
           {...bound(form, "drawAt")}
           label={words.times.drawAt}
           hint={words.drawHint}
-          min={minuteAfter(listClosesAt)}
+          min={earliestDraw(listClosesAt, usesBeacon)}
           required
         />
         <TimeField
