@@ -3205,6 +3205,52 @@ paths:
       summary: Get the statistics of a release
       tags:
       - EventReport
+  /api/events/{id}/winners:
+    get:
+      operationId: eventReportWinners
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfWinner"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the winners of a ballot
+      tags:
+      - EventReport
   /api/events/{id}/wishes:
     get:
       operationId: wishAll
@@ -15534,6 +15580,18 @@ components:
       required:
       - content
       - page
+    PageOfWinner:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Winner"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfWish:
       type: object
       properties:
@@ -19204,6 +19262,33 @@ components:
       - change
       - productId
       - title
+    Winner:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+        orderId:
+          type: string
+          format: uuid
+        orderStatus:
+          type: string
+        place:
+          type: integer
+          format: int32
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+      required:
+      - customerId
+      - orderId
+      - orderStatus
+      - place
+      - productId
+      - quantity
     Wish:
       type: object
       properties:

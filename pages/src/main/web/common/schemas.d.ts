@@ -297,6 +297,9 @@ export interface paths {
     "/api/events/{id}/statistics": {
         get: operations["eventReportStatistics"];
     };
+    "/api/events/{id}/winners": {
+        get: operations["eventReportWinners"];
+    };
     "/api/events/{id}/wishes": {
         get: operations["wishAll"];
     };
@@ -2634,6 +2637,10 @@ export interface components {
             content: components["schemas"]["WebhookDelivery"][];
             page: components["schemas"]["Page"];
         };
+        PageOfWinner: {
+            content: components["schemas"]["Winner"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfWish: {
             content: components["schemas"]["Wish"][];
             page: components["schemas"]["Page"];
@@ -3686,6 +3693,14 @@ export interface components {
             productId: string;
             taking?: components["schemas"]["Taking"];
             title: string;
+        };
+        Winner: {
+            customerId: string;
+            orderId: string;
+            orderStatus: string;
+            place: number;
+            productId: string;
+            quantity: number;
         };
         Wish: {
             customerId: string;
@@ -5647,6 +5662,26 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["StatisticsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportWinners: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfWinner"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -43,9 +43,7 @@ export function EventItems({ event, reload }: Props) {
           [text.price, ({ price }) => (price ? money(price) : text.offer.listPrice)],
           [text.perCustomer, (it) => number(it.perCustomer)],
           [text.left, (it) => `${number(it.remaining)} / ${number(it.quantity)}`],
-          ballot
-            ? [text.sides.held, (it) => number(it.unpaid ?? 0)]
-            : [text.inQueue, (it) => number(it.waiting)],
+          ...(ballot ? [] : [[text.inQueue, (it: EventItem) => number(it.waiting)] as const]),
         ]}
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
@@ -80,9 +78,6 @@ function Bottles({ event, item, reload }: ItemProps) {
         <Figure name={text.ofBottles} value={item.quantity} />
         {counted && <Figure name={text.sides.held} value={counted.held} />}
         {counted && <Figure name={text.sides.sold} value={counted.sold} />}
-        {ballot && item.unpaid !== undefined && (
-          <Figure name={text.sides.held} value={item.unpaid} />
-        )}
         {!ballot && <Figure name={text.inQueue} value={item.waiting} />}
       </dl>
       <p class="soft">
