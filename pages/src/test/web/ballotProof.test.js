@@ -111,7 +111,9 @@ test("a lot is found in a long list before the draw", async () => {
 
 function open({ event }) {
   const page = document.createElement("div");
-  render(h(BallotProof, { release: event }), page);
+  const titles = ["Almaviva", "Opus One"];
+  const items = event.items.map((it, index) => ({ ...it, wine: { title: titles[index] } }));
+  render(h(BallotProof, { release: event, items }), page);
   return page;
 }
 
@@ -132,6 +134,7 @@ test("the page remembers the list that it saw before the round, and checks the d
   page.querySelector("form").dispatchEvent(new Event("submit"));
 
   await expect.poll(() => page.textContent, { timeout }).toContain("Your place is 3 of 4");
+  expect(page.textContent).toContain("Almaviva: you asked for 2.");
   expect(page.textContent).toContain("we could not choose which lots win");
   const changed = open(publish({ changeLots: (lots) => lots.slice(1) }));
   expect(changed.textContent).toContain("not the one that this browser first saw");
