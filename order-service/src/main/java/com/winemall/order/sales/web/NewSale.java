@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The body of `POST /api/events`.
 @Schema(name = "NewEvent")
+@WineOrItems
 record NewSale(
         @NotBlank
                 @Size(max = 200)
@@ -174,11 +175,8 @@ record NewSale(
     /// Returns the plan of each item.
     List<SalePlan> plans(Beacon beacon) {
         if (items == null) {
-            if (productId == null || quantity == null) {
-                throw ProblemException.invalid(
-                        productId == null ? "productId" : "quantity", "must not be null");
-            }
-            return List.of(plan(productId, quantity, beacon));
+            var wine = Objects.requireNonNull(productId);
+            return List.of(plan(wine, Objects.requireNonNull(quantity), beacon));
         }
         if (productId != null || quantity != null || price != null) {
             throw ProblemException.invalid("items", "replace productId, quantity and price");
