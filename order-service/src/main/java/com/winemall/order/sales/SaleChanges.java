@@ -270,10 +270,17 @@ public class SaleChanges implements DueRows {
             storeRow(item.stored(), item.current());
             item.allotment().promise().ifPresent(item.effects().commands()::add);
         }
+        if (items.stream().anyMatch(SaleChanges::outdatesCache)) {
+            cache.announce(before.id());
+        }
         place(items.stream().map(LockedSale::effects).toList());
         items.forEach(this::cancelOrders);
         items.forEach(item -> store(item.current(), item.effects()));
         return result;
+    }
+
+    private static boolean outdatesCache(LockedSale item) {
+        return !item.current().withoutDueTime().equals(item.stored().withoutDueTime());
     }
 
     private void cancelOrders(LockedSale item) {
@@ -286,9 +293,6 @@ public class SaleChanges implements DueRows {
     private void storeRow(Sale before, Sale after) {
         if (!after.equals(before)) {
             sales.store(after);
-        }
-        if (!after.withoutDueTime().equals(before.withoutDueTime())) {
-            cache.announce(before.item().offerId());
         }
         if (after.status() != before.status()) {
             log.atInfo()
