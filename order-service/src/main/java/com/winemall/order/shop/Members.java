@@ -2,7 +2,9 @@ package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerId;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The members of the shop, as staff may see them. Only user-service stores their addresses.
@@ -15,6 +17,13 @@ public interface Members {
 
     /// Former customers are left out.
     List<Member> withIds(Collection<CustomerId> ids, String authorization);
+
+    /// Returns the members of [#withIds] in a new map, which the caller may change.
+    default Map<CustomerId, Member> byId(Collection<CustomerId> ids, String authorization) {
+        Map<CustomerId, Member> found = new HashMap<>();
+        withIds(ids, authorization).forEach(it -> found.put(it.id(), it));
+        return found;
+    }
 
     /// @param unclaimed true for an imported account that its owner has not claimed; else absent
     record Member(

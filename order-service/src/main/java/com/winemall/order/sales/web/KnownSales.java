@@ -71,6 +71,11 @@ public class KnownSales {
                                 "The event does not sell the wine " + productId));
     }
 
+    /// @param productId null for the first item
+    public static int indexOf(Offer offer, @Nullable UUID productId) {
+        return offer.items().indexOf(itemOf(offer, productId));
+    }
+
     public Offer allocation(UUID id) {
         var offer = storedOffer(id);
         if (!offer.first().isAllocation()) {

@@ -1,0 +1,118 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.allocation.ShareView.ShareOrder;
+import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleProblem;
+import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.Members;
+import com.winemall.order.shop.RewindGate;
+import com.winemall.starter.age.AgeCheck;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets staff give out bottles of an allocation. The member is looked up before the transaction.
+@RestController
+@RequestMapping("/api/events/{id}/allocations")
+@Tag(name = "List")
+class GrantController {
+
+    private final KnownSales known;
+    private final SaleChanges changes;
+    private final SaleViews views;
+    private final AgeCheck age;
+    private final Members members;
+    private final Idempotency idempotency;
+    private final Holidays holidays;
+    private final RewindGate rewinds;
+
+    GrantController(KnownSales known, SaleChanges changes, SaleViews views, AgeCheck age, Members members, Idempotency idempotency, Holidays holidays, RewindGate rewinds) {
+        this.known = known;
+        this.changes = changes;
+        this.views = views;
+        this.age = age;
+        this.members = members;
+        this.idempotency = idempotency;
+        this.holidays = holidays;
+        this.rewinds = rewinds;
+    }
+
+    /// Places an order for a customer, from the units that belong to no share and no order.
+    @Operation(summary = "Give a customer bottles of an allocation")
+    @PostMapping("/grants")
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = ShareOrder.class)))
+    ResponseEntity<?> give(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid @RequestBody NewGrant body) {
+        holidays.requireOpen();
+        rewinds.requireSelling();
+        var member =
+                members.withEmails(List.of(body.email().strip()), request.getHeader(HttpHeaders.AUTHORIZATION)).stream()
+                        .filter(Member::emailConfirmed)
+                        .findAny()
+                        .orElseThrow(() ->
+                                ProblemException.invalid(
+                                        "email", "must be the confirmed address of a member"));
+        age.requireForOrdering(member.adult(), "The customer's age has not been checked");
+        return idempotency.once(
+                caller,
+                request,
+                productId == null ? body : List.of(productId, body),
+                () -> {
+                    var draw = place(id, productId, member.id(), body.quantity(), caller);
+                    return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
+                            .body(ShareOrder.of(draw));
+                });
+    }
+
+    private Draw place(
+            UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
+        return changes.change(
+                        KnownSales.itemOf(known.allocation(id), productId).id(),
+                        it -> views.placed(it.current(), it.list().give(customer, units, staff.name())))
+                .orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    record NewGrant(
+            @NotBlank @Size(max = 254) String email,
+            @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
+            implements StrictBody {}
+}

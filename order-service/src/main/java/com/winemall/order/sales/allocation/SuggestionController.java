@@ -1,0 +1,106 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.shop.Members;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Gives staff a first draft of the list of an allocation.
+@RestController
+@RequestMapping("/api/events/{id}/allocations")
+@Tag(name = "List")
+class SuggestionController {
+
+    private final Sales sales;
+    private final KnownSales known;
+    private final Buyers buyers;
+    private final Members members;
+    private final Clock clock;
+
+    SuggestionController(Sales sales, KnownSales known, Buyers buyers, Members members, Clock clock) {
+        this.sales = sales;
+        this.known = known;
+        this.buyers = buyers;
+        this.members = members;
+        this.clock = clock;
+    }
+
+    /// Suggests a list from what customers have bought. It changes nothing.
+    ///
+    /// @param perCustomer the most that one customer gets of each wine
+    @Operation(summary = "Suggest a list from what customers have bought")
+    @GetMapping("/suggestion")
+    SuggestedList suggest(
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @RequestParam(defaultValue = "24") @Min(1) @Max(120) int months,
+            @RequestParam(defaultValue = "6") @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX)
+                    int perCustomer) {
+        var offer = known.allocation(id);
+        int shown = KnownSales.indexOf(offer, productId);
+        var units =
+                offer.items().stream()
+                        .map(it ->
+                                it.plan().quantity() - sales.recordsOf(it.id()).holdings().given())
+                        .toList();
+        var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
+        var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
+        var people = members.byId(all.stream().map(Buyers.Buyer::customerId).toList(), request.getHeader(HttpHeaders.AUTHORIZATION));
+        people.values().removeIf(member -> !member.emailConfirmed());
+        var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
+
+        var columns =
+                units.stream().map(it -> Suggestion.divide(it, confirmed, perCustomer)).toList();
+        List<SuggestedShare> rows = new ArrayList<>();
+        for (var buyer : confirmed) {
+            var shares = columns.stream().map(it -> it[rows.size()]).toList();
+            if (Collections.max(shares) == 0) {
+                break;
+            }
+            var member = Objects.requireNonNull(people.get(buyer.customerId()));
+            rows.add(
+                    new SuggestedShare(
+                            member.email(),
+                            member.name(),
+                            shares.get(shown),
+                            shares,
+                            buyer.spent()));
+        }
+        var rule =
+                ("%d units in proportion to what each customer has paid in the last %d months, less"
+                                + " refunds; at most %d each")
+                        .formatted(units.get(shown), months, perCustomer);
+        return new SuggestedList(rule, rows);
+    }
+
+    record SuggestedList(String rule, List<SuggestedShare> rows) {}
+
+    /// @param spent in minor units
+    record SuggestedShare(
+            String email,
+            String name,
+            int quantity,
+            @Nullable List<Integer> quantities,
+            long spent) {}
+}
