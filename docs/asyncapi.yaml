@@ -2871,6 +2871,7 @@ components:
                 quantity: 3
                 price: 29000
                 packSize: 6
+                unitMl: 4500
             minimumBottles: 12
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
@@ -2980,6 +2981,7 @@ components:
                 quantity: 3
                 price: 29000
                 packSize: 6
+                unitMl: 4500
             minimumBottles: 12
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
@@ -3702,6 +3704,10 @@ components:
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
             description: its title; absent only if the reply is repeated after the sale has ended and its wine was deleted
+          unitMl:
+            type: integer
+            format: int32
+            description: the millilitres in one unit; absent if the title is
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3725,6 +3731,7 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
+            unitMl: 750
     AllotmentReduced:
       name: AllotmentReduced
       description: The allotment has become smaller.
@@ -6655,6 +6662,10 @@ components:
           type: integer
           format: int32
           description: the bottles in one unit; absent for single bottles
+        unitMl:
+          type: integer
+          format: int32
+          description: "the millilitres in one unit, for the price per litre"
       description: A customer's share of one wine of an allocation.
     OrderId:
       type: string

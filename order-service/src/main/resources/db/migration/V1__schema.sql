@@ -436,6 +436,7 @@ create table sale (
 
     -- Its allotment, with which the title of the wine arrives.
     wine_title             jsonb,      -- by language
+    unit_ml                integer,    -- the volume of a bottle or a case
     requests               integer     not null, -- how often it has asked for its units
     available              integer,    -- the units that there were when it last asked for too many
     grows_to               integer,    -- a larger quantity that was requested

@@ -923,7 +923,7 @@ class NotificationServiceIT {
                         "Past",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null)),
+                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null, null)),
                         null,
                         now.minusSeconds(1),
                         now.minusSeconds(9)));
@@ -935,7 +935,7 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null)),
+                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null, null)),
                         null,
                         end,
                         now,
@@ -948,7 +948,7 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null)),
+                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null, null)),
                         null,
                         end,
                         now,
@@ -961,7 +961,7 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 0, 29_000, null)),
+                                        new ProductId(new UUID(0, 1)), null, 0, 29_000, null, null)),
                         null,
                         end,
                         now,
@@ -974,7 +974,7 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 1, 29_000, null)),
+                                        new ProductId(new UUID(0, 1)), null, 1, 29_000, null, null)),
                         null,
                         end,
                         now));

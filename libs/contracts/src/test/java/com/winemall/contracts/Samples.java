@@ -360,7 +360,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6, 4_500)),
                         12,
                         AT,
                         AT,
@@ -373,7 +373,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6, 4_500)),
                         12,
                         AT,
                         AT));
@@ -497,7 +497,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT,
@@ -509,7 +509,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT));
@@ -594,7 +594,7 @@ final class Samples {
                         AT));
 
         add(Topics.ORDER_REPLIES, new StockEarmarked(EARMARK, EVENT, 120));
-        add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, null));
+        add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, null, null));
         add(Topics.ORDER_REPLIES, new EarmarkTaken(ALLOTMENT, EVENT, 23, 23));
         add(Topics.ORDER_REPLIES, new AllotmentTaken(ALLOTMENT, EVENT, 2));
         add(
@@ -778,7 +778,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT,
@@ -791,7 +791,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT,
@@ -804,7 +804,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null)),
+                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT));
@@ -819,7 +819,7 @@ final class Samples {
         add(
                 Topics.ORDER_REPLIES,
                 "titled",
-                new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, TITLE));
+                new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, TITLE, 750));
         add(
                 Topics.ORDER_OUTCOMES,
                 "titled",

@@ -9,6 +9,11 @@ public record Amount(@JsonValue long units) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Amount {}
 
+    /// Returns the price of a litre, if this is the price of so many millilitres.
+    public Amount perLitre(int millilitres) {
+        return new Amount(Math.round(units * 1000.0 / millilitres));
+    }
+
     public Amount times(int quantity) {
         return new Amount(Math.multiplyExact(units, (long) quantity));
     }

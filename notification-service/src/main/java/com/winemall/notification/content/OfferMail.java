@@ -81,12 +81,18 @@ public sealed interface OfferMail extends MailContent {
     }
 
     /// @param quantity 0 if the customer can only wish for bottles
+    /// @param unitMl the millilitres in one unit, for the price per litre
     record Share(
             ProductId productId,
             @Nullable LocalizedText wine,
             int quantity,
             Amount price,
-            @Nullable Integer packSize) {
+            @Nullable Integer packSize,
+            @Nullable Integer unitMl) {
+
+        public @Nullable Amount perLitre() {
+            return unitMl == null ? null : price.perLitre(unitMl);
+        }
 
         public Quantity units() {
             return new Quantity(new Units(quantity), packSize);

@@ -46,7 +46,7 @@ public final class SaleContents {
                 wine.id(),
                 wine.title(),
                 new Amount(unitPrice),
-                new Amount(Math.round(unitPrice * 1000.0 / (wine.bottleMl() * wine.packSize()))),
+                new Amount(unitPrice).perLitre(wine.bottleMl() * wine.packSize()),
                 wine.packSize() > 1 ? wine.packSize() : null);
     }
 }

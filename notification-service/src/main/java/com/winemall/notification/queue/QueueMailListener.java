@@ -41,7 +41,7 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                 it.wine(),
                                 it.quantity(),
                                 new Amount(it.price()),
-                                it.packSize()))
+                                it.packSize(), it.unitMl()))
                 .toList();
     }
 

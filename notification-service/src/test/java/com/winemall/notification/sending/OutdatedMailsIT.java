@@ -60,7 +60,7 @@ class OutdatedMailsIT {
                                         null,
                                         3,
                                         new Amount(1),
-                                        null)),
+                                        null, null)),
                         null,
                         SomeMails.DUE,
                         null);

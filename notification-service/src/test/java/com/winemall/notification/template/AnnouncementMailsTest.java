@@ -34,6 +34,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import java.time.Instant;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The mails that show a wine with its picture: announcements, reminders of releases, and offers.
@@ -106,6 +107,31 @@ class AnnouncementMailsTest {
                         new ShopRegion("FR", settings.zone(), Currency.getInstance("EUR"), 14));
 
         assertThat(write(mail, Language.ENGLISH).text()).contains("€20.00 a litre");
+    }
+
+    @Test
+    void the_mails_of_an_allocation_from_france_name_the_price_per_litre() {
+        var price = new Amount(9_000);
+        var share = new OfferMail.Share(CHABLIS.productId(), CHABLIS.title(), 2, price, 6, 4_500);
+        var wish = new OfferMail.Share(BAROLO.productId(), BAROLO.title(), 0, price, 6, 4_500);
+        var end = Instant.EPOCH;
+        List<OfferMail> mails =
+                List.of(
+                        new OfferMail.AllocationOffered("May", List.of(share), null, end, null),
+                        new OfferMail.AllocationOffered("May", List.of(wish), null, end, null),
+                        new OfferMail.AllocationReminder("May", List.of(share), null, end),
+                        new OfferMail.AllocationReminder("May", List.of(share, wish), null, end));
+        assertThat(mails).noneMatch(it -> write(it, Language.ENGLISH).text().contains("litre"));
+
+        settings =
+                settings.with(
+                        new ShopRegion("FR", settings.zone(), Currency.getInstance("EUR"), 14));
+
+        for (var mail : mails) {
+            assertThat(write(mail, Language.ENGLISH).text()).contains("(€20.00 a litre)");
+            assertThat(write(mail, Language.KOREAN).text()).contains("(1리터당 €20.00)");
+            assertThat(write(mail, new Language("fr")).text()).contains("20,00", "le litre)");
+        }
     }
 
     @Test
@@ -250,7 +276,7 @@ class AnnouncementMailsTest {
                                                 BAROLO.title(),
                                                 2,
                                                 BAROLO.price(),
-                                                null)),
+                                                null, null)),
                                 null,
                                 DUE,
                                 "A <great> year."),

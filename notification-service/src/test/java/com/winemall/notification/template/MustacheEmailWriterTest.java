@@ -101,13 +101,13 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferMail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 2, price, 6)),
+                                List.of(new OfferMail.Share(WINE, null, 2, price, 6, null)),
                                 null,
                                 Instant.EPOCH,
                                 null),
                         new OfferMail.AllocationReminder(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 2, price, 6)),
+                                List.of(new OfferMail.Share(WINE, null, 2, price, 6, null)),
                                 null,
                                 Instant.EPOCH))) {
             var english = writer.write(claimed(offer, JANE));
@@ -129,9 +129,9 @@ class MustacheEmailWriterTest {
         var shares =
                 List.of(
                         new OfferMail.Share(
-                                WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6),
+                                WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6, null),
                         new OfferMail.Share(
-                                WINE, LocalizedText.of("Chablis"), 0, new Amount(29_000), null));
+                                WINE, LocalizedText.of("Chablis"), 0, new Amount(29_000), null, null));
         for (var offer :
                 List.of(
                         new OfferMail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
@@ -380,19 +380,19 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferMail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 3, price, null)),
+                                List.of(new OfferMail.Share(WINE, null, 3, price, null, null)),
                                 null,
                                 end,
                                 null),
                         new OfferMail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 0, price, null)),
+                                List.of(new OfferMail.Share(WINE, null, 0, price, null, null)),
                                 null,
                                 end,
                                 null),
                         new OfferMail.AllocationReminder(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 3, price, null)),
+                                List.of(new OfferMail.Share(WINE, null, 3, price, null, null)),
                                 null,
                                 end));
         var refusals =
@@ -994,7 +994,7 @@ class MustacheEmailWriterTest {
                         new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
                         new OfferMail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, title, 3, price, null)),
+                                List.of(new OfferMail.Share(WINE, title, 3, price, null, null)),
                                 null,
                                 Instant.EPOCH,
                                 null),

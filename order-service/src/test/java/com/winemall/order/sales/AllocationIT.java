@@ -136,8 +136,9 @@ class AllocationIT {
                                 assertThat(
                                                 tuple(
                                                         it.shares().getFirst().quantity(),
-                                                        it.shares().getFirst().price()))
-                                        .isEqualTo(tuple(3, PRICE)));
+                                                        it.shares().getFirst().price(),
+                                                        it.shares().getFirst().unitMl()))
+                                        .isEqualTo(tuple(3, PRICE, 750)));
         first.expect(201);
         assertThat(repeated.expect(201).body()).isEqualTo(first.body());
         assertThat(take(kim, 1, "first").code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");

@@ -147,7 +147,7 @@ final class Warehouse implements AutoCloseable {
         }
         long price = command.price() == null ? LIST_PRICE : command.price();
         return new StockAllotted(
-                command.commandId(), command.saleId(), command.quantity(), price, null);
+                command.commandId(), command.saleId(), command.quantity(), price, null, 750);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
@@ -25,8 +24,8 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     /// reply, even after the sale has ended. Any other command is told how many units the sale has,
     /// or is rejected if the sale has ended.
     ///
-    /// @param wine the title of the product; null if there is no such product
-    AllotmentReply answer(AllotStock asked, @Nullable LocalizedText wine) {
+    /// @param wine null if there is no such product
+    AllotmentReply answer(AllotStock asked, @Nullable Stock wine) {
         return switch (state) {
             case State.Open(var units, _) -> allotted(asked, units, wine);
             case State.Returned(var units, _) ->
@@ -46,9 +45,9 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     }
 
     private static StockAllotted allotted(
-            AllotStock asked, Units units, @Nullable LocalizedText wine) {
+            AllotStock asked, Units units, @Nullable Stock wine) {
         return new StockAllotted(
-                asked.commandId(), asked.saleId(), units.granted(), units.price(), wine);
+                asked.commandId(), asked.saleId(), units.granted(), units.price(), wine == null ? null : wine.title(), wine == null ? null : wine.unitMl());
     }
 
     private static AllotmentRejected rejected(AllotStock asked, int available) {

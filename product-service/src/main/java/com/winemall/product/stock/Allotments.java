@@ -45,7 +45,7 @@ final class Allotments {
         var units =
                 new Units(command.productId(), command.quantity(), price, 0, 0, 0, Promise.NONE);
         return put(command, new State.Open(units, command.quantity()))
-                .answer(command, stock.title());
+                .answer(command, stock);
     }
 
     /// Raises an open allotment to the command's quantity. Its price does not change.
@@ -55,7 +55,7 @@ final class Allotments {
         int more = command.quantity() - open.units().granted();
         var grown = allotment.to(new State.Open(open.units().plus(more), open.rest() + more));
         put(grown);
-        return grown.answer(command, stock.title());
+        return grown.answer(command, stock);
     }
 
     /// Takes units that no order has out of an open allotment.

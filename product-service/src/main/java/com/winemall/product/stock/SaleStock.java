@@ -106,7 +106,7 @@ final class SaleStock {
         var stock = stocks.get(command.productId());
         var before = allotments.answering(command);
         if (before != null && !before.growsBy(command)) {
-            return before.answer(command, stock == null ? null : stock.title());
+            return before.answer(command, stock);
         }
         var open = allotments.open(command.saleId());
         int has = open == null ? 0 : open.units().granted();

@@ -24,6 +24,7 @@ public final class Stock {
     private final Deque<Hold> queue = new ArrayDeque<>();
 
     private int packSize = 1;
+    private int bottleMl = 750;
     private Deficit deficit = Deficit.NONE;
     private int onHand;
     private int held;
@@ -74,6 +75,16 @@ public final class Stock {
     public Stock inPacksOf(int bottles) {
         packSize = bottles;
         return this;
+    }
+
+    /// Sets the size of a bottle, which the replies to a sale pass on.
+    public Stock inBottlesOf(int millilitres) {
+        bottleMl = millilitres;
+        return this;
+    }
+
+    int unitMl() {
+        return bottleMl * packSize;
     }
 
     int packSize() {

@@ -205,6 +205,13 @@ class AllotmentTest {
     }
 
     @Test
+    void the_volume_of_a_case_is_that_of_all_its_bottles() {
+        var stock = new Stock(ALMAVIVA, RememberedStocks.TITLE, 1, 0, 0, 0, 0, true, 0, 0, null);
+
+        assertThat(stock.inPacksOf(3).inBottlesOf(1_500).unitMl()).isEqualTo(4_500);
+    }
+
+    @Test
     void an_event_without_a_price_sells_at_the_list_price() {
         stocks.put(ALMAVIVA, 10);
 
@@ -217,7 +224,7 @@ class AllotmentTest {
                                 EVENT,
                                 8,
                                 RememberedStocks.PRICE,
-                                RememberedStocks.TITLE));
+                                RememberedStocks.TITLE, 750));
     }
 
     @Test
@@ -616,7 +623,7 @@ class AllotmentTest {
     private static StockAllotted allotted(SaleId event, int attempt, int quantity) {
         var asked = Asked.allot(event, ALMAVIVA, quantity, EVENT_PRICE, attempt);
         return new StockAllotted(
-                asked.commandId(), event, quantity, EVENT_PRICE, RememberedStocks.TITLE);
+                asked.commandId(), event, quantity, EVENT_PRICE, RememberedStocks.TITLE, 750);
     }
 
     private static AllotmentRejected rejected(

@@ -227,7 +227,7 @@ final class NaiveStock {
                         event.id,
                         event.quantity,
                         command.price(),
-                        RememberedStocks.TITLE)
+                        RememberedStocks.TITLE, 750)
                 : rejected(command, 0);
     }
 

@@ -118,13 +118,15 @@ public sealed interface QueueEvent extends Message {
     /// @param quantity 0 if the customer can only wish for some
     /// @param price of one unit in minor units
     /// @param packSize the bottles in one unit; absent for single bottles
+    /// @param unitMl the millilitres in one unit, for the price per litre
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record OfferedShare(
             ProductId productId,
             @Nullable LocalizedText wine,
             int quantity,
             long price,
-            @Nullable Integer packSize) {}
+            @Nullable Integer packSize,
+            @Nullable Integer unitMl) {}
 
     /// The merchant has taken the customer off the list of an allocation.
     @WireName("AllocationWithdrawn")

@@ -28,13 +28,15 @@ public sealed interface AllotmentReply extends OrderReply {
     /// @param price of one unit in minor units
     /// @param wine its title; absent only if the reply is repeated after the sale has ended and its
     ///   wine was deleted
+    /// @param unitMl the millilitres in one unit; absent if the title is
     @WireName("StockAllotted")
     record StockAllotted(
             CommandId commandId,
             SaleId saleId,
             int quantity,
             long price,
-            @Nullable LocalizedText wine)
+            @Nullable LocalizedText wine,
+            @Nullable Integer unitMl)
             implements AllotmentReply {}
 
     /// The allotment has become smaller.

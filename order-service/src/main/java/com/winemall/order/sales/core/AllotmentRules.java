@@ -136,6 +136,7 @@ public record AllotmentRules(LockedSale sale) {
     private void allotted(StockAllotted reply) {
         sale.plan = sale.plan.pricedAt(reply.price());
         sale.wine = reply.wine();
+        sale.unitMl = reply.unitMl();
         sale.status = SaleStatus.OPEN;
         sale.offer.items().forEach(it -> it.opensAt = sale.opensAt);
         sale.available = null;

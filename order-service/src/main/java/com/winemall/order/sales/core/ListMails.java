@@ -118,7 +118,7 @@ final class ListMails {
                                 it.wine(),
                                 quantity(it, customer),
                                 Objects.requireNonNull(it.plan.price()),
-                                aboveOne(packSize(it))))
+                                aboveOne(packSize(it)), it.unitMl))
                 .toList();
     }
 

@@ -33,6 +33,7 @@ public final class LockedSale {
 
     SaleStatus status;
     @Nullable LocalizedText wine;
+    @Nullable Integer unitMl;
     Leftover leftover;
     int requests;
     @Nullable Integer growsTo;
@@ -56,6 +57,7 @@ public final class LockedSale {
         offers = stored.offers();
         status = stored.status();
         wine = stored.wine();
+        unitMl = stored.unitMl();
         leftover = stored.leftover();
         requests = stored.requests();
         growsTo = stored.growsTo();
@@ -215,6 +217,7 @@ public final class LockedSale {
                 stored.kind(),
                 plan,
                 wine,
+                unitMl,
                 leftover,
                 status,
                 opensAt,

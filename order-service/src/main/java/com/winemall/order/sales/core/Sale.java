@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param id also names its allotment in product-service
 /// @param plan has no price until the units are allotted, if they are sold at the list price
 /// @param wine its title for the mails; absent until the units are allotted
+/// @param unitMl the millilitres in one unit; absent as long as the title is
 /// @param opensAt the actual start, which an operator may bring forward
 /// @param requests how often it has asked product-service for units; part of each command's id
 /// @param growsTo the larger quantity that it has asked for, until product-service has answered
@@ -26,6 +27,7 @@ public record Sale(
         SaleKind kind,
         SalePlan plan,
         @Nullable LocalizedText wine,
+        @Nullable Integer unitMl,
         Leftover leftover,
         SaleStatus status,
         Instant opensAt,
@@ -53,6 +55,7 @@ public record Sale(
                 id,
                 kind,
                 plan,
+                null,
                 null,
                 leftover,
                 SaleStatus.SCHEDULED,
@@ -142,6 +145,7 @@ public record Sale(
                 kind,
                 plan,
                 wine,
+                unitMl,
                 leftover,
                 status,
                 opensAt,

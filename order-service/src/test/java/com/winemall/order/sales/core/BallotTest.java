@@ -444,7 +444,7 @@ class BallotTest {
                                                     item.id,
                                                     item.plan.quantity(),
                                                     PRICE,
-                                                    TITLE));
+                                                    TITLE, null));
                         }));
     }
 

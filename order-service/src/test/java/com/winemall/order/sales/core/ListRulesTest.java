@@ -60,7 +60,7 @@ class ListRulesTest {
                                 "Noon",
                                 List.of(
                                         new QueueEvent.OfferedShare(
-                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)),
+                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null, 750)),
                                 null,
                                 END,
                                 NOON,
@@ -77,9 +77,9 @@ class ListRulesTest {
 
     @Test
     void the_offer_of_cases_says_how_many_bottles_a_case_has() {
-        var cases = planned(ALLOCATION).earmarked(5).allotted();
+        var cases = planned(ALLOCATION).earmarked(5);
         cases.packSize = 6;
-        cases.list(Map.of(KIM, 2));
+        cases.allotted().list(Map.of(KIM, 2));
 
         assertThat(cases.whenDue().notices)
                 .containsExactly(
@@ -90,7 +90,7 @@ class ListRulesTest {
                                 "Noon",
                                 List.of(
                                         new QueueEvent.OfferedShare(
-                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, 6)),
+                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, 6, 4_500)),
                                 null,
                                 END,
                                 NOON,
@@ -425,7 +425,7 @@ class ListRulesTest {
                                 "Noon",
                                 List.of(
                                         new QueueEvent.OfferedShare(
-                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null)),
+                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null, 750)),
                                 null,
                                 end,
                                 closed,

@@ -115,7 +115,7 @@ class LockedSaleTest {
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_sale_that_is_closed_during_its_request_returns_the_units(SaleKind kind) {
         var stored = planned(kind).at(NOON).tick();
-        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null);
+        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null, null);
 
         stored.then(LockedSale::close);
 
@@ -143,7 +143,7 @@ class LockedSaleTest {
                                 it.allotment()
                                         .apply(
                                                 new StockAllotted(
-                                                        asked.commandId(), ID, 8, PRICE, null))))
+                                                        asked.commandId(), ID, 8, PRICE, null, null))))
                 .isFalse();
     }
 
@@ -187,7 +187,7 @@ class LockedSaleTest {
     void a_repeated_answer_does_not_undo_a_reduction_and_the_sale_can_grow_again(SaleKind kind) {
         var stored = open(kind);
         var repeated =
-                new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null);
+                new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null, null);
         stored.then(it -> it.planning().writeOff(2, "Dropped"));
 
         assertThat(stored.<Boolean>change(it -> it.allotment().apply(repeated))).isFalse();

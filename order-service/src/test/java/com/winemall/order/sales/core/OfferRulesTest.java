@@ -159,7 +159,7 @@ class OfferRulesTest {
 
     private static void allot(LockedSale item) {
         var asked = item.allotment().allotStock().commandId();
-        item.allotment().apply(new StockAllotted(asked, item.id, 5, PRICE, StoredSale.TITLE));
+        item.allotment().apply(new StockAllotted(asked, item.id, 5, PRICE, StoredSale.TITLE, null));
     }
 
     private Optional<Refusal> replan(SalePlan... wines) {

@@ -251,7 +251,7 @@ class SeveralSharesTest {
     }
 
     private static OfferedShare share(SaleId item, int quantity) {
-        return new OfferedShare(wine(item), TITLE, quantity, PRICE, null);
+        return new OfferedShare(wine(item), TITLE, quantity, PRICE, null, null);
     }
 
     private void open() {
@@ -269,7 +269,7 @@ class SeveralSharesTest {
         earmark(id, 5);
         var reply =
                 new StockAllotted(
-                        stored(id).last(AllotStock.class).commandId(), id, 5, PRICE, TITLE);
+                        stored(id).last(AllotStock.class).commandId(), id, 5, PRICE, TITLE, null);
         change(offer -> offer.item(id).allotment().apply(reply));
     }
 

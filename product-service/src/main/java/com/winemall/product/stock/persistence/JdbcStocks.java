@@ -96,7 +96,7 @@ class JdbcStocks implements Stocks {
     private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> sales) {
         return jdbc.sql(
                         """
-                        select s.product_id, p.title, p.pack_size, p.price,
+                        select s.product_id, p.title, p.pack_size, p.bottle_ml, p.price,
                                s.on_hand, s.held, s.waiting, s.missing, s.short_orders, s.shortage_version,
                                s.open_units, s.for_sale, s.queue_seq, s.version, p.reorder_quantity,
                                coalesce(p.reorder_point, -1) as reorder_point
@@ -331,6 +331,7 @@ class JdbcStocks implements Stocks {
                                 ? null
                                 : new Reorder(row.getInt("reorder_point"), reorderQuantity))
                 .inPacksOf(row.getInt("pack_size"))
+                .inBottlesOf(row.getInt("bottle_ml"))
                 .lacking(deficit(row));
     }
 
