@@ -99,6 +99,44 @@ class DirectPaymentRulesTest {
     }
 
     @Test
+    void a_change_of_the_store_is_announced_until_the_choices_are_used_up() {
+        var other = inAnotherStore();
+        chosen(AT_PICKUP);
+
+        for (var wanted : List.of(other, IN_STORE, other, IN_STORE)) {
+            stored.then(it -> it.fulfilment().choose(wanted));
+            assertThat(stored.batch.events()).hasExactlyElementsOfTypes(WayToPayChosen.class);
+        }
+        stored.then(it -> it.fulfilment().choose(other));
+
+        assertThat(stored.order.fulfilment()).isEqualTo(other);
+        assertThat(stored.batch.events()).isEmpty();
+    }
+
+    @Test
+    void no_store_is_announced_before_the_stock_is_held_for_longer() {
+        var other = inAnotherStore();
+        choose(AT_PICKUP, null);
+
+        stored.then(it -> it.fulfilment().choose(other));
+
+        assertThat(stored.order.fulfilment()).isEqualTo(other);
+        assertThat(stored.batch.events()).isEmpty();
+    }
+
+    @Test
+    void a_way_is_not_chosen_for_more_than_the_total_that_was_shown() {
+        var sent = StoredOrder.TO_ADDRESS;
+
+        assertThat(choose(TRANSFER, null, TOTAL - 1))
+                .containsInstanceOf(PayOrder.Outcome.TotalRose.class);
+        assertThat(choose(TRANSFER, sent, TOTAL))
+                .containsInstanceOf(PayOrder.Outcome.TotalRose.class);
+        stored.assertUnchanged();
+        assertThat(choose(TRANSFER, sent, TOTAL + 3_000)).isEmpty();
+    }
+
+    @Test
     void closed_days_do_not_count() {
         stored.closed(0, 2);
         assertThat(chosen(AT_PICKUP).order.paymentDueAt()).isEqualTo(day(5));
@@ -378,10 +416,35 @@ class DirectPaymentRulesTest {
         record(entry(Kind.RECEIVED, 1), true).assertUnchanged();
     }
 
+    @Test
+    void the_counter_takes_no_money_for_an_order_that_is_in_doubt() {
+        chosen(AT_PICKUP).then(it -> it.repairs().setInDoubt(true));
+
+        assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.IN_DOUBT));
+        stored.assertUnchanged();
+    }
+
     private Optional<PayOrder.Outcome.Refusal> choose(WayToPay way, Fulfilment wanted) {
+        return choose(way, wanted, null);
+    }
+
+    private Optional<PayOrder.Outcome.Refusal> choose(WayToPay way, Fulfilment wanted, Long shown) {
         var choice =
-                new DirectPaymentRules.Choice(way, Duration.ofDays(3), CODE, wanted, "7", 19, null);
+                new DirectPaymentRules.Choice(way, Duration.ofDays(3), CODE, wanted, "7", 19, shown);
         return stored.change(it -> it.directPayment().choose(choice));
+    }
+
+    private Fulfilment inAnotherStore() {
+        var name = StoredOrder.SEOUL;
+        var store = new Store(new StoreId(new UUID(1, 2)), name, name, name, "104-81-00001");
+        stored.fulfilment =
+                new FulfilmentSettings(
+                        true,
+                        true,
+                        Duration.ofDays(14),
+                        List.of(StoredOrder.STORE, store),
+                        stored.fulfilment.tariff());
+        return Fulfilment.pickup(store.id());
     }
 
     private StoredOrder extendHold() {

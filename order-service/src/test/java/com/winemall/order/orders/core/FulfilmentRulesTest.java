@@ -499,6 +499,19 @@ class FulfilmentRulesTest {
                 .isInstanceOf(Outcome.Done.class);
     }
 
+    @Test
+    void a_parcel_whose_delivery_is_withdrawn_has_changed_only_if_bottles_were_refunded_since() {
+        var whole = anOrder(TO_ADDRESS).delivered();
+        var refunded = anOrder(TO_ADDRESS).delivered();
+        refunded.refund(StoredOrder.BAROLO, 1, false);
+
+        does(whole, FulfilmentRules::withdrawDelivery);
+        does(refunded, FulfilmentRules::withdrawDelivery);
+
+        assertThat(whole.order.handover().contentsChangedAt()).isNull();
+        assertThat(refunded.order.handover().contentsChangedAt()).isEqualTo(refunded.now);
+    }
+
     private static Fulfilment in(String country) {
         return Fulfilment.delivery(
                 new Fulfilment.Address("Lee", "02", "1", "Main Street", null, country));

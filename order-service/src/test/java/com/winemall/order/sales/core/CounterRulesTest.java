@@ -82,6 +82,67 @@ class CounterRulesTest {
         assertThat(stored.shares.get(KIM).quantity()).isEqualTo(4);
     }
 
+    @Test
+    void a_declined_share_is_lowered_before_the_last_one() {
+        var stored = open(ALLOCATION);
+        stored.list(Map.of(KIM, 3, LEE, 2));
+        stored.changeShare(KIM, LockedShare::decline);
+
+        assertThat(taken(stored, 1).shares.values()).map(Share::quantity).containsExactly(2, 2);
+    }
+
+    @Test
+    void the_log_has_a_new_quantity_only_when_the_units_have_left_the_plan() {
+        var stored = open(ALLOCATION).promising(5);
+        stored.changeShare(KIM, it -> it.take(Map.of(ID, 5), null));
+        stored.log.removeIf(it -> it.action() == LogEntry.Action.ALLOTTED);
+
+        taken(stored, 2).states.put(stored.orders.getFirst().id(), Draw.State.ENDED);
+
+        assertThat(stored.whenDue().log)
+                .filteredOn(it -> it.action() == LogEntry.Action.ALLOTTED)
+                .map(LogEntry::quantity)
+                .containsExactly(3);
+    }
+
+    @Test
+    void a_planned_allocation_whose_list_needs_the_bottles_asks_for_them_again() {
+        var stored = planned(ALLOCATION).promising(5);
+        var id = stored.last(EarmarkStock.class).commandId();
+
+        stored.then(it -> it.allotment().apply(new EarmarkTaken(id, ID, 3, 3)));
+
+        assertThat(stored.last(EarmarkStock.class).quantity()).isEqualTo(5);
+        assertThat(stored.last(EarmarkStock.class).commandId()).isNotEqualTo(id);
+    }
+
+    @Test
+    void a_release_that_is_growing_does_not_get_the_sold_units_back() {
+        var stored = open(RELEASE).then(it -> it.planning().replan(StoredSale.plan(8)));
+
+        assertThat(taken(stored, 2).sale.growsTo()).isEqualTo(6);
+        assertThat(stored.allotted().sale.plan().quantity()).isEqualTo(6);
+    }
+
+    @Test
+    void an_ended_allocation_that_awaits_a_payment_loses_its_free_units_at_once() {
+        var stored = open(ALLOCATION).promising(2);
+        stored.changeShare(KIM, it -> it.take(Map.of(ID, 2), null));
+
+        assertThat(taken(stored.ended(), 3).sale)
+                .extracting(Sale::status, it -> it.plan().quantity())
+                .containsExactly(SaleStatus.SETTLED, 2);
+    }
+
+    @Test
+    void a_rest_is_kept_for_staff_until_the_counter_has_sold_all_of_it() {
+        var forStaff = new Leftover(Leftover.Destination.STAFF, null, null);
+        var stored = open(ALLOCATION).then(it -> it.closing().choose(forStaff)).ended();
+
+        assertThat(taken(stored, 4).sale.status()).isEqualTo(SaleStatus.KEPT);
+        assertThat(taken(stored, 5).sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
     private static StoredSale taken(StoredSale stored, int inAll) {
         return stored.then(
                 it -> it.allotment().apply(new AllotmentTaken(new CommandId("taken"), ID, inAll)));

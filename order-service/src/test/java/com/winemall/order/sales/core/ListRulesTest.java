@@ -466,6 +466,25 @@ class ListRulesTest {
                 .isEmpty();
     }
 
+    @Test
+    void a_customer_who_is_given_bottles_joins_the_end_of_the_list_without_a_share() {
+        var open = StoredSale.open(ALLOCATION).promising(2);
+
+        open.change(it -> it.list().give(LEE, 1, StoredSale.STAFF));
+
+        assertThat(open.shares.get(LEE)).isEqualTo(Share.of(LEE, 1, 0));
+    }
+
+    @Test
+    void the_log_has_the_larger_quantity_once_it_is_allotted() {
+        var open = StoredSale.open(ALLOCATION).then(it -> it.planning().replan(StoredSale.plan(8)));
+
+        assertThat(open.allotted().log)
+                .filteredOn(it -> it.action() == Action.ALLOTTED)
+                .map(LogEntry::quantity)
+                .containsExactly(5, 8);
+    }
+
     private Placing take(CustomerId customer, int quantity) {
         return stored.changeShare(customer, it -> it.take(Map.of(StoredSale.ID, quantity), null));
     }

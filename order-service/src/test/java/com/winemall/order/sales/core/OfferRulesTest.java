@@ -145,6 +145,40 @@ class OfferRulesTest {
         assertThat(replan(WHITE)).isEmpty();
     }
 
+    @Test
+    void an_item_is_found_by_its_place_its_id_and_its_wine() {
+        plan(SaleKind.RELEASE, RED, WHITE);
+        var white = offer.items().getLast().current();
+        var read = new Offer(offer.current().items().reversed());
+
+        assertThat(read.id()).isEqualTo(ID);
+        assertThat(read.itemAt(1)).isEqualTo(white);
+        assertThat(read.item(white.id())).isEqualTo(white);
+        assertThat(read.item(WHITE.productId())).contains(white);
+        assertThat(read.item(SWEET.productId())).isEmpty();
+    }
+
+    @Test
+    void a_stranger_learns_of_having_no_share_only_after_the_offers_or_the_end() {
+        plan(SaleKind.ALLOCATION, RED, WHITE);
+        assertThat(offer.current().refusalWithoutShare(NOON)).isEqualTo(new Refusal.NotOpen(NOON));
+        assertThat(offer.current().refusalWithoutShare(END)).isEqualTo(new Refusal.NoShare());
+
+        var open = new Offer(List.of(StoredSale.open(SaleKind.ALLOCATION).sale));
+        assertThat(open.refusalWithoutShare(NOON)).isEqualTo(new Refusal.NoShare());
+    }
+
+    @Test
+    void an_open_wine_stands_for_the_offer_and_else_one_that_has_not_ended() {
+        plan(SaleKind.ALLOCATION, RED, WHITE, SWEET);
+        offer.first().close();
+        assertThat(offer.current().leading().item().position()).isEqualTo(1);
+
+        offer.rules().open();
+        allot(offer.items().getLast());
+        assertThat(offer.current().leading().item().position()).isEqualTo(2);
+    }
+
     private void plan(SaleKind kind, SalePlan... wines) {
         stored = StoredSale.planned(kind).at(NOON);
         offer = new LockedOffer(new Offer(List.of(stored.sale)), _ -> stored, stored.context());
