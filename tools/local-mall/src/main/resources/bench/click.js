@@ -16,10 +16,12 @@ async (campaign, clickAt) => {
   await new Promise((resolve) => setTimeout(resolve, clickAt - Date.now()));
   const primary = "button.primary:not([aria-disabled=true])";
   const button = campaign ? primary : `button.huge, .offer-bar ${primary}`;
-  const lost = campaign ? ".badge" : ".status-panel.settled";
+  const refusal = ".offer-bar .notice";
+  const lost = campaign ? ".badge" : `.status-panel.settled, ${refusal}`;
   const won = campaign ? "code" : ".status-panel .countdown";
   await shown(`${button}, ${lost}`);
   find(button)?.click();
   const answered = await shown(`${lost}, ${won}, .status-panel progress`);
+  if (find(refusal)?.textContent.includes("sold out") === false) return {};
   return find(lost) ? { answered } : { answered, won: await shown(won) };
 }
