@@ -18,6 +18,7 @@ import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.Optional;
 
 /// Makes the calls to the provider for each step of a payment. They are made outside any
@@ -83,14 +84,7 @@ public record PaymentSteps(
         if (direct.isFromTrialBefore(mode)) {
             return new Released();
         }
-        return switch (provider.release(direct.charge())) {
-            case Released released -> released;
-            case AlreadyCaptured _ ->
-                    provider.find(direct.charge()) instanceof Intent intent
-                            ? refundSecondPayment(direct, intent)
-                            : new Unknown("captured, and cannot be looked up now");
-            case Unknown unknown -> unknown;
-        };
+        return release(direct, intent -> refundSecondPayment(direct, intent));
     }
 
     /// The money was never revenue, so the order gets no refund of its own. Reconciliation shows
@@ -152,13 +146,17 @@ public record PaymentSteps(
         if (payment.capturedAt() != null) {
             return new RefundDue(payment.rest());
         }
+        return release(payment, intent -> new RefundDue(intent.amount()));
+    }
+
+    private Answer release(Payment payment, Function<Intent, Answer> ifCaptured) {
         return switch (provider.release(payment.charge())) {
             case Released released -> released;
             // This service did not know of the capture, so it looks up the amount, which may differ
             // from the order's.
             case AlreadyCaptured _ ->
                     provider.find(payment.charge()) instanceof Intent intent
-                            ? new RefundDue(intent.amount())
+                            ? ifCaptured.apply(intent)
                             : new Unknown("captured, and cannot be looked up now");
             case Unknown unknown -> unknown;
         };
