@@ -424,6 +424,20 @@ class DirectPaymentRulesTest {
         stored.assertUnchanged();
     }
 
+    @Test
+    void an_order_that_was_paid_in_cash_is_kept_without_the_provider() {
+        paid();
+
+        var keeping = stored.change(it -> it.repairs().keeping(null));
+
+        assertThat(keeping).isEqualTo(RepairRules.Keeping.AS_IT_IS);
+    }
+
+    @Test
+    void the_counter_takes_no_money_before_a_way_is_chosen() {
+        assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.NoDirectPayment());
+    }
+
     private Optional<PayOrder.Outcome.Refusal> choose(WayToPay way, Fulfilment wanted) {
         return choose(way, wanted, null);
     }

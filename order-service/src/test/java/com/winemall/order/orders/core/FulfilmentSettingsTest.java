@@ -8,6 +8,8 @@ import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import com.winemall.settings.PickupOffer;
+import com.winemall.settings.PickupOffer.PickupStore;
 import org.junit.jupiter.api.Test;
 
 class FulfilmentSettingsTest {
@@ -43,6 +45,27 @@ class FulfilmentSettingsTest {
         assertThat(rate.costOf(new Bottles(1), 49_999)).isEqualTo(3_000);
         assertThat(rate.costOf(new Bottles(1), 50_000)).isZero();
         assertThat(settings.chargesDelivery(Fulfilment.pickup(STORE.id()))).isFalse();
+    }
+
+    @Test
+    void a_removed_store_is_kept_but_takes_no_orders() {
+        var open = new PickupStore(new UUID(1, 1), TEXT, TEXT, TEXT, "1", false);
+        var closed = new PickupStore(new UUID(1, 2), TEXT, TEXT, TEXT, "2", true);
+        var removed = new PickupStore(new UUID(1, 3), TEXT, TEXT, TEXT, "3", false);
+
+        var stores =
+                Store.allOf(
+                        new PickupOffer(
+                                true, Duration.ofDays(14), List.of(open, closed), List.of(removed)));
+
+        assertThat(stores).map(Store::closed).containsExactly(false, true, true);
+        assertThat(stores).map(Store::removed).containsExactly(false, false, true);
+    }
+
+    @Test
+    void an_address_needs_a_postal_code_only_in_a_country_that_has_them() {
+        assertThat(PostalCodes.areNeededIn("KR")).isTrue();
+        assertThat(PostalCodes.areNeededIn("ZW")).isFalse();
     }
 
     private static FulfilmentSettings settings(boolean pickup, boolean delivery, Store... stores) {

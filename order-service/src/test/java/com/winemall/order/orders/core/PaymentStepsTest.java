@@ -149,6 +149,26 @@ class PaymentStepsTest {
         assertThat(start("tok_ok").toString()).contains("secret").doesNotContain("tok_ok");
     }
 
+    @Test
+    void a_test_payment_from_before_is_refunded_without_the_provider() {
+        it.mode = new PaymentMode("KRW", true);
+        var refund = refundOfCancelledOrder();
+
+        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+                .isEqualTo(new Refunded());
+        assertThat(provider.callsAbout(ID)).isEmpty();
+    }
+
+    @Test
+    void a_payment_that_staff_have_refunded_at_the_provider_is_not_refunded_again() {
+        var refund = refundOfCancelledOrder();
+        provider.refundByHand(ID);
+
+        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+                .isEqualTo(new Refunded());
+        assertThat(provider.callsAbout(ID)).isEmpty();
+    }
+
     private Refund refundOfCancelledOrder() {
         provider.chargeLate(ID, TOTAL);
         return it.paid().cancelled().answered(new RefundDue(TOTAL)).batch.refundCalls().getFirst();

@@ -201,6 +201,16 @@ class RepairRulesTest {
         assertThat(it.batch.paymentCalls()).isEmpty();
     }
 
+    @Test
+    void keeping_changes_neither_a_sound_order_nor_one_without_money() {
+        var it = anOrder().paid();
+
+        it.then(order -> assertThat(order.repairs().keep(taken(0), List.of(), false)).isTrue());
+        it.assertUnchanged();
+        it.then(order -> assertThat(order.repairs().keep(null, List.of(), false)).isFalse());
+        it.assertUnchanged();
+    }
+
     private static boolean keep(StoredOrder order, Intent intent, OrderLine... refunded) {
         return order.change(it -> it.repairs().keep(intent, List.of(refunded), true));
     }

@@ -21,6 +21,7 @@ import com.winemall.order.orders.core.Withdrawal.Status;
 import com.winemall.order.orders.core.WithdrawalRules.Outcome;
 import java.util.List;
 import java.util.UUID;
+import com.winemall.contracts.ReturnReason;
 import org.junit.jupiter.api.Test;
 
 class WithdrawalRulesTest {
@@ -144,6 +145,19 @@ class WithdrawalRulesTest {
         assertThat(WithdrawalPeriod.of(it.order, LAW, it.closedDays).end())
                 .isEqualTo("2026-03-19T00:00:00Z");
         assertThat(it.announce(BAROLO, 1)).isNotNull();
+    }
+
+    @Test
+    void bottles_that_were_announced_cannot_be_announced_again() {
+        var order = StoredOrder.anOrder(StoredOrder.TO_ADDRESS).delivered();
+        order.announce(ALMAVIVA, 1);
+
+        var outcome =
+                order.change(
+                        locked -> locked.withdrawals().request(ALMAVIVA, 2, ReturnReason.CHANGED_MIND));
+
+        assertThat(outcome).isInstanceOf(WithdrawalRules.Outcome.NotPossible.class);
+        order.assertUnchanged();
     }
 
     private Outcome end(UUID withdrawal, boolean byStaff) {

@@ -143,6 +143,15 @@ class CounterRulesTest {
         assertThat(taken(stored, 5).sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 
+    @Test
+    void the_share_of_a_former_customer_is_lowered_before_the_last_one() {
+        var stored = open(ALLOCATION);
+        stored.list(Map.of(KIM, 3, LEE, 2));
+        stored.shares.put(KIM, stored.shares.get(KIM).ofFormerCustomer());
+
+        assertThat(taken(stored, 1).shares.values()).map(Share::quantity).containsExactly(2, 2);
+    }
+
     private static StoredSale taken(StoredSale stored, int inAll) {
         return stored.then(
                 it -> it.allotment().apply(new AllotmentTaken(new CommandId("taken"), ID, inAll)));

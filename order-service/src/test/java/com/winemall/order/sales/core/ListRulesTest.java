@@ -485,6 +485,14 @@ class ListRulesTest {
                 .containsExactly(5, 8);
     }
 
+    @Test
+    void the_holdings_include_only_the_customers_of_the_allocation() {
+        var holdings = StoredSale.open(ALLOCATION).promising(2).holdings();
+
+        assertThat(holdings.include(KIM)).isTrue();
+        assertThat(holdings.include(LEE)).isFalse();
+    }
+
     private Placing take(CustomerId customer, int quantity) {
         return stored.changeShare(customer, it -> it.take(Map.of(StoredSale.ID, quantity), null));
     }

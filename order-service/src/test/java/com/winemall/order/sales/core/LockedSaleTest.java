@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What releases and allocations have in common.
@@ -312,5 +313,37 @@ class LockedSaleTest {
 
         assertThat(stored.sale.deletedAt()).isEqualTo(stored.now);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
+    void a_lost_allotment_is_requested_again_together_with_what_was_given_up() {
+        var stored = StoredSale.open(SaleKind.RELEASE);
+        stored.then(it -> it.planning().writeOff(1, "Dropped")).reduced();
+        var reduction = stored.commands.getLast();
+        stored.commands.clear();
+
+        stored.then(it -> it.allotment().repeatRequest());
+
+        assertThat(stored.last(AllotStock.class).quantity()).isEqualTo(5);
+        assertThat(stored.commands).hasSize(2).endsWith(reduction);
+    }
+
+    @Test
+    void an_ended_allocation_repeats_its_request_for_more_units() {
+        var stored = StoredSale.open(SaleKind.ALLOCATION);
+        stored.then(it -> it.planning().replan(StoredSale.plan(8))).ended();
+        var request = stored.last(AllotStock.class);
+        stored.commands.clear();
+
+        assertThat(stored.whenDue().commands).containsExactly(request);
+    }
+
+    @Test
+    void a_repeated_request_changes_only_the_due_time_of_a_sale() {
+        var stored = StoredSale.planned(SaleKind.RELEASE);
+        var before = stored.sale;
+
+        assertThat(stored.whenDue().sale).isNotEqualTo(before);
+        assertThat(stored.sale.withoutDueTime()).isNotNull().isEqualTo(before.withoutDueTime());
     }
 }

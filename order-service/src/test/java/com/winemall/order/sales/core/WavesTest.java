@@ -46,6 +46,7 @@ class WavesTest {
         assertThat(release.waves().opensTo(STANDARD)).isEqualTo(NOON.plusSeconds(600));
         assertThat(release.waves().perCustomer(VIP)).isEqualTo(2);
         assertThat(release.waves().perCustomer(STANDARD)).isEqualTo(1);
+        assertThat(release.waves().of(VIP).perPerson()).isEqualTo(2);
         assertThat(release.waves().perCustomerMax()).isEqualTo(2);
     }
 
