@@ -32,6 +32,7 @@ class DeliveryZonesTest {
 
         assertThat(move(it, JEJU, false)).isEqualTo(new Outcome.ZoneIsFixed());
         it.change(locked -> locked.fulfilment().choose(JEJU));
+        assertThat(it.fulfilment.rateTo(JEJU)).contains(it.order.conditions().delivery());
         assertThat(it.paid().payment.amount()).isEqualTo(87_000);
     }
 
@@ -112,6 +113,11 @@ class DeliveryZonesTest {
         var address = new Fulfilment.Address("Kim", "01", "N1 9GU", "1 Way", null, "London", "GB");
 
         assertThat(address.place()).isEqualTo("1 Way, London N1 9GU");
+    }
+
+    @Test
+    void an_unpaid_order_does_not_move_to_a_cheaper_zone_at_its_old_price() {
+        assertThat(move(unpaid(JEJU, 6_000), SEOUL, false)).isEqualTo(new Outcome.ZoneIsFixed());
     }
 
     private static StoredOrder unpaid(Fulfilment wanted, long deliveryCost) {

@@ -438,6 +438,16 @@ class DirectPaymentRulesTest {
         assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.NoDirectPayment());
     }
 
+    @Test
+    void each_entry_is_published_with_its_direction() {
+        paid();
+
+        receive(1_000);
+        assertThat(stored.event(MoneyRecorded.class).kind()).isEqualTo(MoneyRecorded.Kind.RECEIVED);
+        assertThat(record(entry(Kind.GIVEN_BACK, 1_000), false).event(MoneyRecorded.class).kind())
+                .isEqualTo(MoneyRecorded.Kind.GIVEN_BACK);
+    }
+
     private Optional<PayOrder.Outcome.Refusal> choose(WayToPay way, Fulfilment wanted) {
         return choose(way, wanted, null);
     }

@@ -512,6 +512,21 @@ class FulfilmentRulesTest {
         assertThat(refunded.order.handover().contentsChangedAt()).isEqualTo(refunded.now);
     }
 
+    @Test
+    void a_review_holds_no_unpaid_order_and_replaces_no_other_hold() {
+        var unpaid = anOrder().accepted();
+        var trial = anOrder();
+        trial.mode = new PaymentMode("KRW", true);
+        trial.authorized().mode = StoredOrder.WON;
+        trial.committed().answered(new PaymentProvider.Captured());
+
+        does(unpaid, FulfilmentRules::holdForReview);
+        does(trial, FulfilmentRules::holdForReview);
+
+        assertThat(unpaid.order.hold()).isNull();
+        assertThat(trial.order.hold()).isEqualTo(FulfilmentHold.TEST_PAYMENT);
+    }
+
     private static Fulfilment in(String country) {
         return Fulfilment.delivery(
                 new Fulfilment.Address("Lee", "02", "1", "Main Street", null, country));

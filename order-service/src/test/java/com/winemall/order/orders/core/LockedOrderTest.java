@@ -36,6 +36,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LockedOrderTest {
@@ -395,5 +396,56 @@ class LockedOrderTest {
     @Test
     void customers_cannot_write_words_into_their_own_mail() {
         assertThat(anOrder().order.cancellationBy(CUSTOMER, "why", "a link").message()).isNull();
+    }
+
+    @Test
+    void no_step_of_a_payment_is_taken_in_another_status() {
+        var paid = anOrder().paid().order;
+
+        assertThatIllegalStateException().isThrownBy(paid::startPaying);
+        assertThatIllegalStateException().isThrownBy(() -> paid.authorize(StoredOrder.DUE));
+        assertThatIllegalStateException().isThrownBy(paid::reopenForPayment);
+        assertThatIllegalStateException().isThrownBy(() -> paid.markPaid(false));
+        assertThat(paid.status()).isEqualTo(OrderStatus.PREPARING);
+    }
+
+    @Test
+    void an_ended_order_is_only_partly_back_if_it_has_written_bottles_off() {
+        var whole = anOrder().paid();
+        var broken = anOrder().paid();
+        broken.refund(StoredOrder.BAROLO, 1, false);
+        var undone = StoredOrder.canceled(9, CancelReason.CUSTOMER_REQUEST);
+
+        assertThat(whole.cancelled().after(undone).batch.partlyReturned()).isEmpty();
+        assertThat(broken.cancelled().after(undone).batch.partlyReturned()).hasSize(1);
+    }
+
+    @Test
+    void an_order_keeps_the_note_of_staff_who_have_cancelled_it() {
+        var silent = new Order.Cancellation(CancelReason.OPERATOR, null);
+        var noted = anOrder().paid().then(order -> order.cancel(StoredOrder.BY_STAFF));
+
+        assertThat(noted.order.cancellation()).isEqualTo(StoredOrder.BY_STAFF);
+        assertThat(anOrder().paid().then(order -> order.cancel(silent)).order.cancellation())
+                .isNull();
+    }
+
+    @Test
+    void an_unanswered_cancellation_is_asked_for_again_after_each_delay() {
+        var ending = anOrder().at(StoredOrder.day(1)).cancelled();
+        assertThat(ending.order.dueAt()).isAfter(ending.now);
+
+        assertThat(ending.due().order.dueAt()).isAfter(ending.now);
+    }
+
+    @Test
+    void the_order_of_a_deleted_account_loses_its_address_and_the_note_of_staff() {
+        var ended = anOrder(StoredOrder.TO_ADDRESS).paid();
+        ended.then(order -> order.cancel(StoredOrder.BY_STAFF));
+
+        ended.then(LockedOrder::erasePersonalData);
+
+        assertThat(ended.order.fulfilment()).isNull();
+        assertThat(ended.order.cancellation().note()).isNull();
     }
 }

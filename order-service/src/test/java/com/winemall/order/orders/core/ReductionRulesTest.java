@@ -30,6 +30,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Optional;
+import com.winemall.contracts.ReturnReason;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReductionRulesTest {
@@ -287,6 +290,42 @@ class ReductionRulesTest {
                                         1L,
                                         true)))
                 .hasOnlyElementsOfType(Outcome.NotPossible.class);
+    }
+
+    @Test
+    void a_quote_keeps_the_discount_only_for_the_shops_fault_after_the_delivery() {
+        var fault = Stream.of(ReturnReason.values()).filter(ReturnReason::isShopsFault).toList();
+        var delivered = withCouponMinimum().delivered();
+
+        assertThat(quote(delivered, ReturnReason.CHANGED_MIND).orElseThrow().discountLost())
+                .isEqualTo(750);
+        for (var reason : fault) {
+            assertThat(quote(delivered, reason).orElseThrow().discountLost()).isZero();
+            assertThat(quote(withCouponMinimum().paid(), reason).orElseThrow().discountLost())
+                    .isEqualTo(750);
+        }
+    }
+
+    @Test
+    void a_bottle_whose_return_is_announced_gets_no_second_quote() {
+        var delivered = withCouponMinimum().delivered();
+        delivered.announce(BAROLO, 1);
+
+        assertThat(quote(delivered, ReturnReason.CHANGED_MIND)).isEmpty();
+    }
+
+    private static StoredOrder withCouponMinimum() {
+        return StoredOrder.anOrderOf(
+                StoredOrder.TO_ADDRESS,
+                1_000,
+                70_000L,
+                StoredOrder.almaviva(2, 30_000),
+                StoredOrder.barolo(1, 20_000));
+    }
+
+    private static Optional<Quote> quote(StoredOrder stored, ReturnReason reason) {
+        var barolo = List.of(new OrderLine(BAROLO, 1));
+        return stored.change(order -> order.reductions().quoteForCustomer(barolo, reason));
     }
 
     private static StoredOrder repeatAt(StoredOrder it, int seconds) {

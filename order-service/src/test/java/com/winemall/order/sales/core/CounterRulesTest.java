@@ -152,6 +152,25 @@ class CounterRulesTest {
         assertThat(taken(stored, 1).shares.values()).map(Share::quantity).containsExactly(2, 2);
     }
 
+    @Test
+    void repeated_news_is_ignored_while_its_units_are_still_in_an_order() {
+        var stored = open(ALLOCATION).promising(5);
+        stored.changeShare(KIM, it -> it.take(Map.of(ID, 5), null));
+        var again = new AllotmentTaken(new CommandId("taken"), ID, 2);
+
+        boolean isApplied = taken(stored, 2).change(it -> it.allotment().apply(again));
+
+        assertThat(isApplied).isFalse();
+    }
+
+    @Test
+    void a_release_that_cannot_grow_does_not_count_the_sold_units_as_available() {
+        var stored = taken(open(RELEASE), 2).then(it -> it.planning().replan(StoredSale.plan(8)));
+
+        assertThat(stored.rejected(6).sale.available()).isEqualTo(4);
+        assertThat(stored.sale.dueAt()).isEqualTo(StoredSale.END);
+    }
+
     private static StoredSale taken(StoredSale stored, int inAll) {
         return stored.then(
                 it -> it.allotment().apply(new AllotmentTaken(new CommandId("taken"), ID, inAll)));

@@ -493,6 +493,34 @@ class ListRulesTest {
         assertThat(holdings.include(LEE)).isFalse();
     }
 
+    @Test
+    void the_log_has_a_smaller_quantity_at_once() {
+        var open = StoredSale.open(ALLOCATION).then(it -> it.planning().writeOff(2, "Dropped"));
+
+        assertThat(open.log)
+                .filteredOn(it -> it.action() == Action.ALLOTTED)
+                .map(LogEntry::quantity)
+                .containsExactly(5, 3);
+    }
+
+    @Test
+    void a_refused_list_names_the_row_that_has_less_than_was_taken() {
+        var open = StoredSale.open(ALLOCATION);
+        open.list(Map.of(KIM, 2, LEE, 2));
+        open.changeShare(LEE, it -> it.take(Map.of(ID, 2), null));
+
+        assertThat(open.list(Map.of(KIM, 2, LEE, 1))).contains(new Refusal.LessThanTaken(1, 2));
+    }
+
+    @Test
+    void a_customer_who_is_not_on_the_list_cannot_decline_a_wine() {
+        var open = StoredSale.open(ALLOCATION).promising(2);
+
+        var refusal = open.changeShare(LEE, it -> it.declineItem(ID));
+
+        assertThat(refusal).contains(new Refusal.NoShare());
+    }
+
     private Placing take(CustomerId customer, int quantity) {
         return stored.changeShare(customer, it -> it.take(Map.of(StoredSale.ID, quantity), null));
     }

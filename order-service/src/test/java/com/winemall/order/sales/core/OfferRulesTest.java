@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import org.junit.jupiter.api.Test;
 
 class OfferRulesTest {
@@ -177,6 +178,34 @@ class OfferRulesTest {
         offer.rules().open();
         allot(offer.items().getLast());
         assertThat(offer.current().leading().item().position()).isEqualTo(2);
+    }
+
+    @Test
+    void a_change_that_a_later_wine_refuses_is_refused_for_the_offer() {
+        open(SaleKind.RELEASE);
+        stored.takenFromPool = 4;
+
+        assertThat(replan(RED, WHITE.withQuantity(3))).contains(new Refusal.LessThanPromised(4));
+        assertThat(replan(RED.withQuantity(9), WHITE.pricedAt(1)))
+                .containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(offer.first().growsTo).isNull();
+    }
+
+    @Test
+    void the_only_wine_of_a_release_can_be_replaced_although_it_is_to_get_a_rest() {
+        plan(SaleKind.RELEASE, RED);
+        stored.isTransferTarget = true;
+
+        assertThat(replan(WHITE)).isEmpty();
+    }
+
+    @Test
+    void only_a_further_wine_names_its_offer_when_it_asks_for_units() {
+        plan(SaleKind.RELEASE, RED, WHITE);
+
+        assertThat(offer.items())
+                .map(it -> ((AllotStock) it.allotment().allotStock()).offerId())
+                .containsExactly(null, ID);
     }
 
     private void plan(SaleKind kind, SalePlan... wines) {
