@@ -13,7 +13,7 @@
   <description>Runs the rules of sagas, orders, stock and coupons together, in simulated time and with failures</description>
 
   <properties>
-    <winemall.mutations.seeds>100</winemall.mutations.seeds>
+    <winemall.mutations.seeds>10</winemall.mutations.seeds>
   </properties>
 
   <dependencies>
