@@ -19,11 +19,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.StreamSupport;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.core.env.Environment;
+import org.springframework.data.redis.RedisConnectionFailureException;
 import tools.jackson.databind.JsonNode;
 
 /// Customers, campaigns and audits for tests of the running service.
 @TestComponent
 public class Mall {
+
+    private static final int CLAIM_ATTEMPTS = 4;
 
     private static final String CAMPAIGNS = "/api/coupon-campaigns";
 
@@ -124,14 +127,24 @@ public class Mall {
                 .toList();
     }
 
-    /// Claims without HTTP, and repeats the claim until it is decided.
+    /// Claims without HTTP, and repeats the claim until it is decided. Thousands of single claims
+    /// can keep Redis busy beyond its timeout. A page then gets a 503, and repeats its claim, too.
     public static ClaimOutcome decided(
             ClaimService claims, CampaignId campaign, CustomerId customer) {
-        var outcome = claims.claim(campaign, List.of(new Claim(customer, null, null))).getFirst();
-        while (outcome instanceof ClaimOutcome.Again(var after, _)) {
-            LockSupport.parkNanos(after.toNanos());
-            outcome = claims.claim(campaign, List.of(new Claim(customer, null, null))).getFirst();
+        var claim = List.of(new Claim(customer, null, null));
+        int failures = 0;
+        while (true) {
+            try {
+                var outcome = claims.claim(campaign, claim).getFirst();
+                if (!(outcome instanceof ClaimOutcome.Again(var after, _))) {
+                    return outcome;
+                }
+                LockSupport.parkNanos(after.toNanos());
+            } catch (RedisConnectionFailureException e) {
+                if (++failures == CLAIM_ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
-        return outcome;
     }
 }
