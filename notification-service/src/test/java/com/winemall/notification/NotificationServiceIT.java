@@ -923,7 +923,12 @@ class NotificationServiceIT {
                         "Past",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null, null)),
+                                        new ProductId(new UUID(0, 1)),
+                                        null,
+                                        3,
+                                        29_000,
+                                        null,
+                                        null)),
                         null,
                         now.minusSeconds(1),
                         now.minusSeconds(9)));
@@ -935,7 +940,12 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null, null)),
+                                        new ProductId(new UUID(0, 1)),
+                                        null,
+                                        3,
+                                        29_000,
+                                        null,
+                                        null)),
                         null,
                         end,
                         now,
@@ -948,7 +958,12 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 3, 29_000, null, null)),
+                                        new ProductId(new UUID(0, 1)),
+                                        null,
+                                        3,
+                                        29_000,
+                                        null,
+                                        null)),
                         null,
                         end,
                         now,
@@ -961,7 +976,12 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 0, 29_000, null, null)),
+                                        new ProductId(new UUID(0, 1)),
+                                        null,
+                                        0,
+                                        29_000,
+                                        null,
+                                        null)),
                         null,
                         end,
                         now,
@@ -974,7 +994,12 @@ class NotificationServiceIT {
                         "Spring",
                         List.of(
                                 new QueueEvent.OfferedShare(
-                                        new ProductId(new UUID(0, 1)), null, 1, 29_000, null, null)),
+                                        new ProductId(new UUID(0, 1)),
+                                        null,
+                                        1,
+                                        29_000,
+                                        null,
+                                        null)),
                         null,
                         end,
                         now));

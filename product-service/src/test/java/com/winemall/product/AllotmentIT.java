@@ -108,7 +108,8 @@ class AllotmentIT {
                                 event,
                                 8,
                                 PRICE,
-                                wines.title(wine), 750));
+                                wines.title(wine),
+                                750));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 8, 8, 2));
 
         var order = anOrder();
@@ -251,7 +252,8 @@ class AllotmentIT {
                 .filteredOn(it -> it.key().equals(event.toString()))
                 .containsOnly(
                         new AllotmentRejected(tooMany.commandId(), event, 11, 10),
-                        new StockAllotted(allot.commandId(), event, 8, PRICE, wines.title(wine), 750),
+                        new StockAllotted(
+                                allot.commandId(), event, 8, PRICE, wines.title(wine), 750),
                         new AllotmentReturned(returnAllotment(event).commandId(), event, 8));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }

@@ -41,7 +41,8 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                 it.wine(),
                                 it.quantity(),
                                 new Amount(it.price()),
-                                it.packSize(), it.unitMl()))
+                                it.packSize(),
+                                it.unitMl()))
                 .toList();
     }
 

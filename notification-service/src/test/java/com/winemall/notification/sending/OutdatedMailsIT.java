@@ -60,7 +60,8 @@ class OutdatedMailsIT {
                                         null,
                                         3,
                                         new Amount(1),
-                                        null, null)),
+                                        null,
+                                        null)),
                         null,
                         SomeMails.DUE,
                         null);

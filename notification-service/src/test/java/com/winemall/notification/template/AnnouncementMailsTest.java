@@ -26,6 +26,7 @@ import com.winemall.settings.AgeRule;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.calls.api.WineLookup;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;
@@ -34,7 +35,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Instant;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The mails that show a wine with its picture: announcements, reminders of releases, and offers.
@@ -276,7 +276,8 @@ class AnnouncementMailsTest {
                                                 BAROLO.title(),
                                                 2,
                                                 BAROLO.price(),
-                                                null, null)),
+                                                null,
+                                                null)),
                                 null,
                                 DUE,
                                 "A <great> year."),

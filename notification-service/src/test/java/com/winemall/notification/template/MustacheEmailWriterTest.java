@@ -131,7 +131,12 @@ class MustacheEmailWriterTest {
                         new OfferMail.Share(
                                 WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6, null),
                         new OfferMail.Share(
-                                WINE, LocalizedText.of("Chablis"), 0, new Amount(29_000), null, null));
+                                WINE,
+                                LocalizedText.of("Chablis"),
+                                0,
+                                new Amount(29_000),
+                                null,
+                                null));
         for (var offer :
                 List.of(
                         new OfferMail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),

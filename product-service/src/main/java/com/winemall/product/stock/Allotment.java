@@ -44,10 +44,14 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                 && units.granted() < asked.quantity();
     }
 
-    private static StockAllotted allotted(
-            AllotStock asked, Units units, @Nullable Stock wine) {
+    private static StockAllotted allotted(AllotStock asked, Units units, @Nullable Stock wine) {
         return new StockAllotted(
-                asked.commandId(), asked.saleId(), units.granted(), units.price(), wine == null ? null : wine.title(), wine == null ? null : wine.unitMl());
+                asked.commandId(),
+                asked.saleId(),
+                units.granted(),
+                units.price(),
+                wine == null ? null : wine.title(),
+                wine == null ? null : wine.unitMl());
     }
 
     private static AllotmentRejected rejected(AllotStock asked, int available) {

@@ -44,8 +44,7 @@ final class Allotments {
         long price = command.price() == null ? stock.price() : command.price();
         var units =
                 new Units(command.productId(), command.quantity(), price, 0, 0, 0, Promise.NONE);
-        return put(command, new State.Open(units, command.quantity()))
-                .answer(command, stock);
+        return put(command, new State.Open(units, command.quantity())).answer(command, stock);
     }
 
     /// Raises an open allotment to the command's quantity. Its price does not change.

@@ -224,7 +224,8 @@ class AllotmentTest {
                                 EVENT,
                                 8,
                                 RememberedStocks.PRICE,
-                                RememberedStocks.TITLE, 750));
+                                RememberedStocks.TITLE,
+                                750));
     }
 
     @Test

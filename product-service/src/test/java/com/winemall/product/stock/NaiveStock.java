@@ -227,7 +227,8 @@ final class NaiveStock {
                         event.id,
                         event.quantity,
                         command.price(),
-                        RememberedStocks.TITLE, 750)
+                        RememberedStocks.TITLE,
+                        750)
                 : rejected(command, 0);
     }
 

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
+import com.winemall.local.bench.Choice;
 import com.winemall.local.bench.RecordedVisit;
 import com.winemall.local.bench.Sale;
 import com.winemall.local.client.Addresses;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import com.winemall.local.bench.Choice;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.

@@ -18,8 +18,8 @@ import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Makes the calls to the provider for each step of a payment. They are made outside any
 /// transaction, and [PaymentRules#settle] applies their answer. The provider recognises a repeated

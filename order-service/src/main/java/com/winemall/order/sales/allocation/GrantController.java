@@ -9,8 +9,8 @@ import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViews;
 import com.winemall.order.shop.Holidays;
-import com.winemall.order.shop.Members.Member;
 import com.winemall.order.shop.Members;
+import com.winemall.order.shop.Members.Member;
 import com.winemall.order.shop.RewindGate;
 import com.winemall.starter.age.AgeCheck;
 import com.winemall.starter.idempotency.Idempotency;
@@ -58,7 +58,15 @@ class GrantController {
     private final Holidays holidays;
     private final RewindGate rewinds;
 
-    GrantController(KnownSales known, SaleChanges changes, SaleViews views, AgeCheck age, Members members, Idempotency idempotency, Holidays holidays, RewindGate rewinds) {
+    GrantController(
+            KnownSales known,
+            SaleChanges changes,
+            SaleViews views,
+            AgeCheck age,
+            Members members,
+            Idempotency idempotency,
+            Holidays holidays,
+            RewindGate rewinds) {
         this.known = known;
         this.changes = changes;
         this.views = views;
@@ -85,7 +93,11 @@ class GrantController {
         holidays.requireOpen();
         rewinds.requireSelling();
         var member =
-                members.withEmails(List.of(body.email().strip()), request.getHeader(HttpHeaders.AUTHORIZATION)).stream()
+                members
+                        .withEmails(
+                                List.of(body.email().strip()),
+                                request.getHeader(HttpHeaders.AUTHORIZATION))
+                        .stream()
                         .filter(Member::emailConfirmed)
                         .findAny()
                         .orElseThrow(() ->
@@ -107,7 +119,10 @@ class GrantController {
             UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
         return changes.change(
                         KnownSales.itemOf(known.allocation(id), productId).id(),
-                        it -> views.placed(it.current(), it.list().give(customer, units, staff.name())))
+                        it ->
+                                views.placed(
+                                        it.current(),
+                                        it.list().give(customer, units, staff.name())))
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }
 

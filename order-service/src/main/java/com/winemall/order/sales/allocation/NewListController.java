@@ -47,7 +47,12 @@ class NewListController {
     private final Members members;
     private final ColumnChoices choices;
 
-    NewListController(KnownSales known, SaleChanges changes, SaleViews views, Members members, ColumnChoices choices) {
+    NewListController(
+            KnownSales known,
+            SaleChanges changes,
+            SaleViews views,
+            Members members,
+            ColumnChoices choices) {
         this.known = known;
         this.changes = changes;
         this.views = views;
@@ -124,7 +129,9 @@ class NewListController {
     }
 
     private CheckedList check(List<ListFile.Row> rows, HttpServletRequest request) {
-        return CheckedList.of(rows, emails -> members.withEmails(emails, request.getHeader(HttpHeaders.AUTHORIZATION)));
+        return CheckedList.of(
+                rows,
+                emails -> members.withEmails(emails, request.getHeader(HttpHeaders.AUTHORIZATION)));
     }
 
     private AllocationView set(Offer offer, CheckedList checked, Caller caller) {

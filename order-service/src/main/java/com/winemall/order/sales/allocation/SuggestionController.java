@@ -37,7 +37,8 @@ class SuggestionController {
     private final Members members;
     private final Clock clock;
 
-    SuggestionController(Sales sales, KnownSales known, Buyers buyers, Members members, Clock clock) {
+    SuggestionController(
+            Sales sales, KnownSales known, Buyers buyers, Members members, Clock clock) {
         this.sales = sales;
         this.known = known;
         this.buyers = buyers;
@@ -66,7 +67,10 @@ class SuggestionController {
                         .toList();
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
-        var people = members.byId(all.stream().map(Buyers.Buyer::customerId).toList(), request.getHeader(HttpHeaders.AUTHORIZATION));
+        var people =
+                members.byId(
+                        all.stream().map(Buyers.Buyer::customerId).toList(),
+                        request.getHeader(HttpHeaders.AUTHORIZATION));
         people.values().removeIf(member -> !member.emailConfirmed());
         var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
 

@@ -118,7 +118,8 @@ final class ListMails {
                                 it.wine(),
                                 quantity(it, customer),
                                 Objects.requireNonNull(it.plan.price()),
-                                aboveOne(packSize(it)), it.unitMl))
+                                aboveOne(packSize(it)),
+                                it.unitMl))
                 .toList();
     }
 

@@ -454,7 +454,8 @@ class DirectPaymentRulesTest {
 
     private Optional<PayOrder.Outcome.Refusal> choose(WayToPay way, Fulfilment wanted, Long shown) {
         var choice =
-                new DirectPaymentRules.Choice(way, Duration.ofDays(3), CODE, wanted, "7", 19, shown);
+                new DirectPaymentRules.Choice(
+                        way, Duration.ofDays(3), CODE, wanted, "7", 19, shown);
         return stored.change(it -> it.directPayment().choose(choice));
     }
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.PickupOffer;
+import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import com.winemall.settings.PickupOffer;
-import com.winemall.settings.PickupOffer.PickupStore;
 import org.junit.jupiter.api.Test;
 
 class FulfilmentSettingsTest {
@@ -56,7 +56,10 @@ class FulfilmentSettingsTest {
         var stores =
                 Store.allOf(
                         new PickupOffer(
-                                true, Duration.ofDays(14), List.of(open, closed), List.of(removed)));
+                                true,
+                                Duration.ofDays(14),
+                                List.of(open, closed),
+                                List.of(removed)));
 
         assertThat(stores).map(Store::closed).containsExactly(false, true, true);
         assertThat(stores).map(Store::removed).containsExactly(false, false, true);

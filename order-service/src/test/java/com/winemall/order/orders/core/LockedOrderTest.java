@@ -16,6 +16,7 @@ import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
 import static com.winemall.order.orders.core.StoredOrder.canceled;
 import static com.winemall.order.orders.core.StoredOrder.completed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CancelReason;
@@ -36,7 +37,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LockedOrderTest {

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -27,12 +28,11 @@ import com.winemall.order.orders.core.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import com.winemall.contracts.ReturnReason;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReductionRulesTest {

@@ -15,13 +15,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.orders.core.Withdrawal.Status;
 import com.winemall.order.orders.core.WithdrawalRules.Outcome;
 import java.util.List;
 import java.util.UUID;
-import com.winemall.contracts.ReturnReason;
 import org.junit.jupiter.api.Test;
 
 class WithdrawalRulesTest {
@@ -153,8 +153,8 @@ class WithdrawalRulesTest {
         order.announce(ALMAVIVA, 1);
 
         var outcome =
-                order.change(
-                        locked -> locked.withdrawals().request(ALMAVIVA, 2, ReturnReason.CHANGED_MIND));
+                order.change(locked ->
+                        locked.withdrawals().request(ALMAVIVA, 2, ReturnReason.CHANGED_MIND));
 
         assertThat(outcome).isInstanceOf(WithdrawalRules.Outcome.NotPossible.class);
         order.assertUnchanged();

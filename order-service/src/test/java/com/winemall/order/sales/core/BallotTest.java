@@ -444,7 +444,8 @@ class BallotTest {
                                                     item.id,
                                                     item.plan.quantity(),
                                                     PRICE,
-                                                    TITLE, null));
+                                                    TITLE,
+                                                    null));
                         }));
     }
 

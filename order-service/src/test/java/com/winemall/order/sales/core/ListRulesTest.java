@@ -60,7 +60,12 @@ class ListRulesTest {
                                 "Noon",
                                 List.of(
                                         new QueueEvent.OfferedShare(
-                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null, 750)),
+                                                StoredSale.WINE,
+                                                StoredSale.TITLE,
+                                                2,
+                                                PRICE,
+                                                null,
+                                                750)),
                                 null,
                                 END,
                                 NOON,
@@ -90,7 +95,12 @@ class ListRulesTest {
                                 "Noon",
                                 List.of(
                                         new QueueEvent.OfferedShare(
-                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, 6, 4_500)),
+                                                StoredSale.WINE,
+                                                StoredSale.TITLE,
+                                                2,
+                                                PRICE,
+                                                6,
+                                                4_500)),
                                 null,
                                 END,
                                 NOON,
@@ -425,7 +435,12 @@ class ListRulesTest {
                                 "Noon",
                                 List.of(
                                         new QueueEvent.OfferedShare(
-                                                StoredSale.WINE, StoredSale.TITLE, 2, PRICE, null, 750)),
+                                                StoredSale.WINE,
+                                                StoredSale.TITLE,
+                                                2,
+                                                PRICE,
+                                                null,
+                                                750)),
                                 null,
                                 end,
                                 closed,

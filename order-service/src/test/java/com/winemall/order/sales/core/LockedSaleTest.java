@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What releases and allocations have in common.
@@ -116,7 +116,9 @@ class LockedSaleTest {
     @EnumSource(names = {"RELEASE", "ALLOCATION"})
     void a_sale_that_is_closed_during_its_request_returns_the_units(SaleKind kind) {
         var stored = planned(kind).at(NOON).tick();
-        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null, null);
+        var late =
+                new StockAllotted(
+                        stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null, null);
 
         stored.then(LockedSale::close);
 
@@ -144,7 +146,12 @@ class LockedSaleTest {
                                 it.allotment()
                                         .apply(
                                                 new StockAllotted(
-                                                        asked.commandId(), ID, 8, PRICE, null, null))))
+                                                        asked.commandId(),
+                                                        ID,
+                                                        8,
+                                                        PRICE,
+                                                        null,
+                                                        null))))
                 .isFalse();
     }
 
@@ -188,7 +195,8 @@ class LockedSaleTest {
     void a_repeated_answer_does_not_undo_a_reduction_and_the_sale_can_grow_again(SaleKind kind) {
         var stored = open(kind);
         var repeated =
-                new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null, null);
+                new StockAllotted(
+                        stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null, null);
         stored.then(it -> it.planning().writeOff(2, "Dropped"));
 
         assertThat(stored.<Boolean>change(it -> it.allotment().apply(repeated))).isFalse();

@@ -14,13 +14,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import org.junit.jupiter.api.Test;
 
 class OfferRulesTest {

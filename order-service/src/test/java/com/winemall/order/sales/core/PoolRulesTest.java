@@ -119,7 +119,9 @@ class PoolRulesTest {
     void a_closed_release_waits_for_its_admissions_and_then_for_undecided_orders() {
         var stored =
                 open(RELEASE).then(it -> it.planning().replan(plan(8))).then(LockedSale::close);
-        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 8, PRICE, null, null);
+        var late =
+                new StockAllotted(
+                        stored.last(AllotStock.class).commandId(), ID, 8, PRICE, null, null);
         stored.hasUndecidedOrders = true;
 
         assertThat(stored.pool).endsWith("closed");

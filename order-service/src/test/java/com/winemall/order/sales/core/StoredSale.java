@@ -158,7 +158,9 @@ final class StoredSale implements SaleRecords, ReleasePools {
 
     StoredSale allotted() {
         var asked = last(AllotStock.class);
-        return answer(new StockAllotted(asked.commandId(), ID, asked.quantity(), PRICE, TITLE, 750 * packSize));
+        return answer(
+                new StockAllotted(
+                        asked.commandId(), ID, asked.quantity(), PRICE, TITLE, 750 * packSize));
     }
 
     StoredSale rejected(int available) {

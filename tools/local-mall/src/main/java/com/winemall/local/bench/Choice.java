@@ -44,7 +44,12 @@ public record Choice(Sale sale, Map<String, Integer> quantities, boolean accepts
             return sale.isRelease() ? "\"quantity\":1" : "";
         }
         return quantities.entrySet().stream()
-                .map(it -> "{\"productId\":\"" + it.getKey() + "\",\"quantity\":" + it.getValue() + "}")
+                .map(it ->
+                        "{\"productId\":\""
+                                + it.getKey()
+                                + "\",\"quantity\":"
+                                + it.getValue()
+                                + "}")
                 .collect(joining(",", "\"items\":[", "],\"acceptsFewer\":" + acceptsFewer));
     }
 

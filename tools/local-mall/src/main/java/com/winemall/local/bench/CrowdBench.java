@@ -82,7 +82,9 @@ public final class CrowdBench {
                         .toList();
         var id =
                 switch (kind) {
-                    case RELEASE -> offers.plannedOffer("Crowd", wines, units, wineCount > 1 ? Choice.LIMIT : 1, start);
+                    case RELEASE ->
+                            offers.plannedOffer(
+                                    "Crowd", wines, units, wineCount > 1 ? Choice.LIMIT : 1, start);
                     case COUPONS ->
                             offers.campaign(name, units, Map.of("validFrom", start.toString()));
                 };
@@ -300,7 +302,9 @@ public final class CrowdBench {
         return results.errors.isEmpty()
                 && results.withoutPage.get() == 0
                 && results.answers.count() == pages
-                && (sale.hasSeveralWines() ? offers.isSoldOutTo(sale.id(), results.wins.count()) : results.wins.count() == sale.units());
+                && (sale.hasSeveralWines()
+                        ? offers.isSoldOutTo(sale.id(), results.wins.count())
+                        : results.wins.count() == sale.units());
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are no dependency
