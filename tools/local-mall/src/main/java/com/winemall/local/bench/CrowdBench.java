@@ -7,15 +7,14 @@ import com.winemall.local.client.Customers;
 import com.winemall.local.client.Customers.Login;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
+import com.winemall.local.parts.JvmUsage;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Parts;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -253,26 +252,8 @@ public final class CrowdBench {
         return parts.allServices().stream()
                 .flatMap(part -> part.process().stream())
                 .distinct()
-                .mapToLong(CrowdBench::liveHeap)
+                .mapToLong(JvmUsage::liveHeapOf)
                 .sum();
-    }
-
-    private static long liveHeap(ProcessHandle jvm) {
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        try (var histogram =
-                new ProcessBuilder(jcmd, Long.toString(jvm.pid()), "GC.class_histogram")
-                        .start()
-                        .inputReader()) {
-            var total =
-                    histogram
-                            .lines()
-                            .filter(line -> line.startsWith("Total"))
-                            .findFirst()
-                            .orElseThrow();
-            return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private boolean report(Sale sale, int pages) {

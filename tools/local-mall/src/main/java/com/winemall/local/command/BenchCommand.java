@@ -71,7 +71,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--wines",
             description =
-                    "For release: its wines, each of which every page asks for (default: ${DEFAULT-VALUE}).")
+                    "For release: its wines, of which each page asks for about half (default: ${DEFAULT-VALUE}).")
     int wines = 1;
 
     @Option(
@@ -133,6 +133,9 @@ public final class BenchCommand implements Callable<Integer> {
             throw new Failure(
                     "--pages is a number from %d to %d, and --lead is at least %d"
                             .formatted(PAGES_MIN, PAGES_MAX, LEAD_MIN));
+        }
+        if (wines < 1) {
+            throw new Failure("--wines is at least 1");
         }
         if (refreshes < 0 || passwords < 0 || refreshes > 100 - passwords) {
             throw new Failure(

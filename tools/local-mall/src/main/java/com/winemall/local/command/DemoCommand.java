@@ -17,16 +17,21 @@ import com.winemall.local.demo.OrderDemo;
 import com.winemall.local.demo.PickupDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SaleEventDemo;
+import com.winemall.local.demo.SoakDemo;
+import com.winemall.local.parts.JvmUsage;
 import com.winemall.local.parts.Part;
+import com.winemall.local.parts.Parts;
 import com.winemall.local.parts.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -242,9 +247,50 @@ public final class DemoCommand implements Callable<Integer> {
                         .run());
     }
 
-    /// Kills a service, and returns when it runs again.
-    private void crash(Context context, String service) {
-        var part = context.part(service);
+    @Command(
+            description =
+                    "Customers and staff use the shop for half an hour, and a server or a second"
+                            + " instance is killed every three minutes. The audit holds, and the"
+                            + " memory, threads and connections of the other instances do not"
+                            + " grow. Needs Linux.")
+    int soak(
+            @Option(
+                            names = "--rounds",
+                            defaultValue = "10",
+                            description = "Rounds of three minutes (default: ${DEFAULT-VALUE}).")
+                    int rounds)
+            throws InterruptedException {
+        var context = Context.current();
+        var parts = context.parts();
+        List<Part> victims = new ArrayList<>();
+        Stream.of("kafka", "postgres", "redis", "payments")
+                .map(context::part)
+                .forEach(victims::add);
+        var further =
+                Parts.scalable().stream()
+                        .flatMap(service -> parts.instances(service).stream().skip(1))
+                        .toList();
+        if (further.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
+            throw new Failure(
+                    "This demo needs Linux, at least %d rounds, and ./mall up --instances 2"
+                            .formatted(SoakDemo.ROUNDS_MIN));
+        }
+        victims.addAll(further);
+        var survivors = parts.services().stream().filter(it -> !further.contains(it)).toList();
+        return verdict(
+                new SoakDemo(
+                                context.mall(),
+                                context.adminToken(),
+                                victims,
+                                survivors,
+                                part -> crash(context, part.name()),
+                                out())
+                        .run(rounds));
+    }
+
+    /// Kills a part, and returns when it runs again.
+    private void crash(Context context, String name) {
+        var part = context.part(name);
         part.kill();
         restart(context, part);
     }

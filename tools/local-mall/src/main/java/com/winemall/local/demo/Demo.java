@@ -38,8 +38,12 @@ abstract class Demo {
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
     final MallClient mall;
-    final String admin;
+
     final PrintWriter out;
+
+    /// It is valid for 15 minutes, so a demo that takes longer replaces it.
+    volatile String admin;
+
     private final List<Check> checks = new ArrayList<>();
 
     Demo(MallClient mall, String adminToken, PrintWriter out) {

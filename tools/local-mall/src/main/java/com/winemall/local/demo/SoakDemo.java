@@ -1,0 +1,245 @@
+package com.winemall.local.demo;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.Offers;
+import com.winemall.local.parts.JvmUsage;
+import com.winemall.local.parts.Part;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import tools.jackson.databind.JsonNode;
+
+/// Customers and staff use the shop in rounds, each with a release, a coupon campaign and a kill.
+/// After each round the audit has to hold, and the processes that are never killed are measured.
+public final class SoakDemo extends Demo {
+
+    /// The first round only loads code and fills pools. Some later rounds are compared with the
+    /// last ones, and the two groups must not overlap.
+    private static final int ROUNDS_COMPARED = 3;
+
+    public static final int ROUNDS_MIN = 1 + 2 * ROUNDS_COMPARED;
+
+    private static final int CUSTOMERS = 300;
+    private static final int BOTTLES = 100;
+    private static final Duration BETWEEN_CUSTOMERS = Duration.ofMillis(550);
+
+    /// Pools and caches vary by this much without a leak.
+    private static final int GROWTH_PERCENT_MAX = 10;
+
+    private static final List<String> STAFF_PAGES =
+            List.of(
+                    "/api/orders?scope=all&newestFirst=true",
+                    "/api/orders?scope=all&status=PREPARING",
+                    "/api/notifications",
+                    "/api/users",
+                    "/api/audit/findings");
+
+    /// What a customer does with an order that has its bottles.
+    private enum Habit {
+        COLLECTS("COLLECTED"),
+        PAYS("PREPARING"),
+        IS_REFUNDED("CANCELLED"),
+        CANCELS("CANCELLED"),
+        NEVER_PAYS("NOTPAYED");
+
+        private final String lastStatus;
+
+        Habit(String lastStatus) {
+            this.lastStatus = lastStatus;
+        }
+    }
+
+    private final List<Part> victims;
+    private final Consumer<Part> crash;
+    private final Map<Part, List<JvmUsage>> usages = new LinkedHashMap<>();
+    private final Map<String, Integer> visits = new ConcurrentSkipListMap<>();
+    private final Map<String, Integer> failures = new ConcurrentSkipListMap<>();
+
+    /// @param victims are killed in turn, one in each round
+    /// @param survivors are JVMs that run from the first round to the last
+    /// @param crash kills a part, and returns when it runs again
+    public SoakDemo(
+            MallClient mall,
+            String adminToken,
+            List<Part> victims,
+            List<Part> survivors,
+            Consumer<Part> crash,
+            PrintWriter out) {
+        super(mall.patient(), adminToken, out);
+        this.victims = victims;
+        this.crash = crash;
+        survivors.forEach(part -> usages.put(part, new ArrayList<>()));
+    }
+
+    /// @param rounds at least [#ROUNDS_MIN], each of about three minutes
+    /// @return whether all checks hold
+    public boolean run(int rounds) throws InterruptedException {
+        var began = Instant.now();
+        for (int round = 1; round <= rounds; round++) {
+            var victim = victims.get((round - 1) % victims.size());
+            step("Round %d of %d, in which %s is killed.", round, rounds, victim.name());
+            admin = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+            play(victim);
+            await("the audit holds", "broken rules after round " + round, 0, this::brokenRules);
+            usages.forEach((part, all) -> all.add(JvmUsage.of(part.process().orElseThrow())));
+        }
+        step("After %d minutes: %s", Duration.between(began, Instant.now()).toMinutes(), visits);
+        failures.forEach((failure, times) -> out.printf("  %d times: %s%n", times, failure));
+        check("visits that went wrong", 0, failures.values().stream().mapToInt(it -> it).sum());
+        checkGrowth("live heap in MB", it -> it.liveHeap() >> 20);
+        checkGrowth("threads", JvmUsage::threads);
+        checkGrowth("connections and files", JvmUsage::openFiles);
+        return finish();
+    }
+
+    private void play(Part victim) throws InterruptedException {
+        var offers = new Offers(mall, admin);
+        var shelf = offers.wine("Everyday", CUSTOMERS);
+        var release = offers.event("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
+        var campaign = offers.campaign("Soak", CUSTOMERS);
+        var customers = Customers.make(CUSTOMERS, admin);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < CUSTOMERS; i++) {
+                var visit = new Visit(customers.get(i), i, shelf, release, campaign);
+                threads.execute(() -> noteFailure(() -> visit(visit)));
+                if (i == CUSTOMERS / 4) {
+                    threads.execute(() -> noteFailure(() -> crash.accept(victim)));
+                }
+                TimeUnit.NANOSECONDS.sleep(BETWEEN_CUSTOMERS.toNanos());
+            }
+        }
+        persist(() -> mall.post("/api/events/" + release + "/close", admin, Map.of())).expect(200);
+    }
+
+    private void noteFailure(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            failures.merge(e.toString().replaceAll("[0-9a-f-]{32,36}", "…"), 1, Integer::sum);
+        }
+    }
+
+    /// Every second customer enters the release, and the others order from the shelf. Each keeps a
+    /// page open meanwhile, and a member of staff looks at the console.
+    private void visit(Visit visit) {
+        var page = mall.connect("/api/orders/live", visit.token()).join();
+        try {
+            persist(() -> mall.get("/api/products?q=merlot", visit.token())).expect(200);
+            var staffPage = STAFF_PAGES.get(visit.number() % STAFF_PAGES.size());
+            persist(() -> mall.get(staffPage, admin)).expect(200);
+            var order = visit.number() % 2 == 0 ? enter(visit) : order(visit);
+            var habit = Habit.values()[visit.number() % Habit.values().length];
+            if (!order.isEmpty()) {
+                follow(habit, visit.customer(), order);
+            }
+            visits.merge(order.isEmpty() ? "CAME_TOO_LATE" : habit.name(), 1, Integer::sum);
+        } finally {
+            page.abort();
+        }
+    }
+
+    /// Returns the id of the order, or an empty text if the release is sold out.
+    private String enter(Visit visit) {
+        var entry = postOnce("/api/events/" + visit.release() + "/entries", visit, Map.of());
+        return entry.body().path("code").asString("").equals("SOLD_OUT")
+                ? ""
+                : entry.expect(201).body().get("orderId").asString();
+    }
+
+    private String order(Visit visit) {
+        Map<String, Object> order = new HashMap<>();
+        order.put("lines", List.of(Map.of("productId", visit.shelf(), "quantity", 1)));
+        if (visit.number() % 4 == 1) {
+            var claims = "/api/coupon-campaigns/" + visit.campaign() + "/claims";
+            var claim = postOnce(claims, visit, Map.of()).expect(201);
+            order.put("couponCode", claim.body().get("couponCode").asString());
+        }
+        return postOnce("/api/orders", visit, order).expect(202).body().get("id").asString();
+    }
+
+    private MallClient.Answer postOnce(String path, Visit visit, Map<String, Object> body) {
+        var key = Map.of("Idempotency-Key", Integer.toHexString(path.hashCode()));
+        return persist(() -> mall.post(path, visit.token(), body, key));
+    }
+
+    /// A repeated request is refused if its first answer was lost, so only the status of the order
+    /// tells whether the steps have worked.
+    private void follow(Habit habit, Customer customer, String order) {
+        var path = "/api/orders/" + order;
+        var token = customer.accessToken();
+        orderIn("NOTPAYED", path, token);
+        if (Set.of(Habit.COLLECTS, Habit.PAYS, Habit.IS_REFUNDED).contains(habit)) {
+            payByCard(customer, order);
+        }
+        switch (habit) {
+            case COLLECTS -> {
+                persist(() -> mall.post(path + "/readiness", admin, Map.of()));
+                var code = orderIn("READY", path, token).get("pickupCode").asString();
+                var collection = Map.of("code", code, "identityChecked", true);
+                persist(() -> mall.post(path + "/collection", admin, collection));
+            }
+            case IS_REFUNDED ->
+                    persist(() ->
+                            mall.post(path + "/cancellation", admin, Map.of("reason", "Corked")));
+            case CANCELS -> persist(() -> mall.post(path + "/cancellation", token, Map.of()));
+            case PAYS, NEVER_PAYS -> {}
+        }
+        orderIn(habit.lastStatus, path, token);
+    }
+
+    /// Waits until the order has this status, and returns it.
+    private JsonNode orderIn(String status, String path, String token) {
+        var order = persist(() -> mall.get(path, token), it -> statusOf(it).equals(status));
+        if (!statusOf(order).equals(status)) {
+            throw new IllegalStateException("an order is " + statusOf(order) + ", not " + status);
+        }
+        return order.body();
+    }
+
+    private long brokenRules() {
+        return persist(() -> mall.get("/api/audit", admin)).expect(200).list().stream()
+                .filter(rule -> !rule.get("holds").asBoolean())
+                .count();
+    }
+
+    /// A leak raises the lowest value of several rounds, and a busy moment does not.
+    private void checkGrowth(String what, ToLongFunction<JvmUsage> figure) {
+        step("After each round, the %s:", what);
+        usages.forEach((part, all) -> {
+            var values = all.stream().map(figure::applyAsLong).toList();
+            out.printf("  %-22s %s%n", part.name(), values);
+            long early = lowest(values.subList(1, values.size()));
+            long late = lowest(values.reversed());
+            check(
+                    "%s of %s within %d %%".formatted(what, part.name(), GROWTH_PERCENT_MAX),
+                    100 * late <= (100 + GROWTH_PERCENT_MAX) * early);
+        });
+    }
+
+    private static long lowest(List<Long> values) {
+        return values.stream().limit(ROUNDS_COMPARED).min(Long::compare).orElseThrow();
+    }
+
+    /// @param number of the customer in the round, which decides what the customer does
+    private record Visit(
+            Customer customer, int number, String shelf, String release, String campaign) {
+
+        String token() {
+            return customer.accessToken();
+        }
+    }
+}
