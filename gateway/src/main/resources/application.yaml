@@ -111,6 +111,8 @@ logging:
     # UpstreamErrors logs each failed call in one line.
     reactor.netty: error
     io.lettuce: error
+    # Spring Cloud Gateway's own settings use @Valid in a way that the validator has deprecated.
+    org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder: error
 
 winemall:
   services:

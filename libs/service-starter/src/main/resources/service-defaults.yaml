@@ -148,6 +148,8 @@ management:
   observations.enable.tasks.scheduled: false
 
 springdoc:
+  # The gateway joins these documents. Unless that is asked for, springdoc advises to switch them off.
+  api-docs.enabled: true
   api-docs.path: /v3/api-docs
   # Without the paths that only other services use.
   paths-to-match: [/api/**, /.well-known/**]

@@ -6,7 +6,8 @@
   <logger name="org.apache.kafka" level="warn"/>
   <logger name="org.flywaydb" level="warn"/>
   <logger name="org.hibernate" level="warn"/>
-  <logger name="org.springdoc" level="error"/>
+  <!-- Spring Cloud Gateway's own settings use @Valid in a way that the validator has deprecated. -->
+  <logger name="org.hibernate.validator.internal.metadata.aggregated.CascadingMetaDataBuilder" level="error"/>
   <logger name="org.springframework.data" level="warn"/>
   <logger name="org.springframework.kafka" level="warn"/>
   <logger name="org.springframework.orm" level="warn"/>
