@@ -30,6 +30,14 @@ find_jdk_25() {
       return
     fi
   done
-  echo "WineMall needs a JDK 25 or newer: install one, or set JAVA_HOME to it." >&2
+  cat >&2 <<END
+WineMall needs a JDK 25 or newer, and has found none on this machine. Install one in any of these ways:
+
+  Debian 13, Ubuntu   sudo apt install openjdk-25-jdk-headless
+  macOS               brew install --cask temurin@25
+  any system          download Temurin 25 from https://adoptium.net, and unpack it
+
+If it is not found afterwards, set JAVA_HOME to its directory.
+END
   return 1
 }

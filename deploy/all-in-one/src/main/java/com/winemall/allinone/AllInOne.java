@@ -24,7 +24,7 @@ public final class AllInOne {
 
     private AllInOne() {}
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         // The JVM has one logging system, and each service would configure it.
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
         // The JVM reads it at the first HTTP call of any service. Notification-service sets it for
@@ -43,7 +43,18 @@ public final class AllInOne {
                         .toList();
         ControlServer.start(PORT, runners);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(runners), "stop"));
-        runners.forEach(ServiceRunner::start);
+        start(runners);
+    }
+
+    /// The gateway starts last, because it would report the services that it cannot reach yet. It
+    /// does not wait for a service whose start has failed.
+    private static void start(List<ServiceRunner> runners) throws InterruptedException {
+        var services = runners.stream().filter(it -> it.service() != Service.GATEWAY).toList();
+        services.forEach(ServiceRunner::start);
+        for (var service : services) {
+            service.awaitFirstAttempt();
+        }
+        runners.stream().filter(it -> !services.contains(it)).forEach(ServiceRunner::start);
     }
 
     /// Each service would refuse these variables, too, but its start would be repeated for ever.

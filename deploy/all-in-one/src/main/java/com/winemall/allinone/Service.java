@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The services, in the order in which they start. The first three are enough to show wines.
+/// The services, in the order in which they start.
 enum Service {
     USER("user-service", UserApplication.class),
     PRODUCT("product-service", ProductApplication.class),
-    GATEWAY("gateway", GatewayApplication.class),
     ORDER("order-service", OrderApplication.class),
     ORCHESTRATOR("order-orchestrator", OrchestratorApplication.class),
     COUPON("coupon-service", CouponApplication.class),
-    NOTIFICATION("notification-service", NotificationApplication.class);
+    NOTIFICATION("notification-service", NotificationApplication.class),
+    GATEWAY("gateway", GatewayApplication.class);
 
     final String id;
     final Class<?> application;

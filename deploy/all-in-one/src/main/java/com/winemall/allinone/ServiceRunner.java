@@ -1,6 +1,7 @@
 package com.winemall.allinone;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,6 +27,7 @@ final class ServiceRunner {
     private final Semaphore starting;
     private final Thread thread;
     private final Semaphore restarts = new Semaphore(0);
+    private final CountDownLatch firstAttempt = new CountDownLatch(1);
 
     /// Number of starts that were requested.
     private final AtomicInteger requested = new AtomicInteger(1);
@@ -48,6 +50,11 @@ final class ServiceRunner {
 
     void start() {
         thread.start();
+    }
+
+    /// Returns when the service has started, or has failed to start.
+    void awaitFirstAttempt() throws InterruptedException {
+        firstAttempt.await();
     }
 
     /// Stops the service and starts it again; files with arguments are read again.
@@ -111,6 +118,7 @@ final class ServiceRunner {
             return new Attempt(number, null);
         } finally {
             starting.release();
+            firstAttempt.countDown();
         }
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.Offers;
+import com.winemall.local.parts.Parts;
 import com.winemall.wholeshop.monitoring.Watched;
 import java.io.IOException;
 import java.net.URI;
@@ -139,16 +140,17 @@ class WatchingIT {
         var all = new StringBuilder();
         try (var http = HttpClient.newHttpClient()) {
             for (var service : MALL.parts().services()) {
-                for (int port : service.ports()) {
-                    int metricsPort = service.name().startsWith("gateway") ? port + 8 : port;
-                    var address = "http://127.0.0.1:" + metricsPort + "/actuator/prometheus";
-                    var answer =
-                            http.send(
-                                    HttpRequest.newBuilder(URI.create(address)).build(),
-                                    BodyHandlers.ofString());
-                    assertThat(answer.statusCode()).as(address).isEqualTo(200);
-                    all.append(answer.body());
-                }
+                int port =
+                        service.isGateway()
+                                ? Parts.GATEWAY_METRICS_PORT
+                                : service.ports().getFirst();
+                var address = "http://127.0.0.1:" + port + "/actuator/prometheus";
+                var answer =
+                        http.send(
+                                HttpRequest.newBuilder(URI.create(address)).build(),
+                                BodyHandlers.ofString());
+                assertThat(answer.statusCode()).as(address).isEqualTo(200);
+                all.append(answer.body());
             }
         }
         return all.toString();

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ public final class MallClient {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final int PATIENT_ATTEMPTS = 15;
+    private static final int PATIENT_ATTEMPTS = 60;
 
     private final int attemptsMax;
     private final URI gateway;
@@ -137,28 +139,38 @@ public final class MallClient {
 
     private Answer send(HttpRequest request) {
         try {
-            var response = http.send(request, BodyHandlers.ofByteArray());
-            for (int attempt = 1;
-                    attempt < attemptsMax && response.statusCode() >= 400;
-                    attempt++) {
-                var seconds = response.headers().firstValueAsLong("Retry-After");
-                if (seconds.isEmpty()) {
-                    break;
+            for (int attempt = 1; ; attempt++) {
+                var response = http.send(request, BodyHandlers.ofByteArray());
+                var body = response.body();
+                var answer =
+                        new Answer(
+                                request.method() + " " + request.uri(),
+                                response.statusCode(),
+                                body.length == 0 ? JSON.nullNode() : parse(body));
+                var seconds = secondsUntilRetry(answer, response.headers());
+                if (seconds.isEmpty() || attempt == attemptsMax) {
+                    return answer;
                 }
                 TimeUnit.SECONDS.sleep(seconds.getAsLong());
-                response = http.send(request, BodyHandlers.ofByteArray());
             }
-            var body = response.body();
-            return new Answer(
-                    request.method() + " " + request.uri(),
-                    response.statusCode(),
-                    body.length == 0 ? JSON.nullNode() : parse(body));
         } catch (IOException e) {
             throw new UncheckedIOException(request.uri() + " cannot be reached", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
+    }
+
+    /// Returns empty if the answer is final.
+    private static OptionalLong secondsUntilRetry(Answer answer, HttpHeaders headers) {
+        if (answer.status() < 400) {
+            return OptionalLong.empty();
+        }
+        // The gateway has given up on an earlier attempt, on which the service is still working.
+        if (answer.body().path("code").asString("").equals("REQUEST_IN_PROGRESS")) {
+            return OptionalLong.of(1);
+        }
+        return headers.firstValueAsLong("Retry-After");
     }
 
     private static JsonNode parse(byte[] body) {

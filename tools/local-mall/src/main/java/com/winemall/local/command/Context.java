@@ -71,6 +71,6 @@ record Context(MallHome home, Settings settings, Parts parts) {
     }
 
     String adminToken() {
-        return mall().login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+        return mall().patient().login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
     }
 }

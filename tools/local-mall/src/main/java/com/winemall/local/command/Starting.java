@@ -1,7 +1,5 @@
 package com.winemall.local.command;
 
-import static java.util.stream.Collectors.joining;
-
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Probe;
@@ -9,6 +7,7 @@ import com.winemall.local.parts.ProcessCost;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,8 @@ public final class Starting {
         this.out = out;
     }
 
-    /// Starts parts in this order, as many at once as the machine has cores, and returns when all
-    /// are ready.
+    /// Starts parts in this order but gateways last, as many at once as the machine has cores, and
+    /// returns when all are ready.
     ///
     /// @throws Failure if a port is taken, or a part ends or stands still
     public void start(List<Part> parts) {
@@ -60,9 +59,17 @@ public final class Starting {
     Started begin(List<Part> parts) {
         refuseTakenPorts(parts);
         Map<Part, CompletableFuture<Void>> ready = new LinkedHashMap<>();
-        for (var part : parts) {
-            ready.put(part, CompletableFuture.runAsync(() -> startOne(part), turns));
-        }
+        parts.stream()
+                .filter(part -> !part.isGateway())
+                .forEach(part ->
+                        ready.put(part, CompletableFuture.runAsync(() -> startOne(part), turns)));
+        // Their failures are reported from their own entries.
+        var others =
+                CompletableFuture.allOf(ready.values().toArray(CompletableFuture<?>[]::new))
+                        .exceptionally(_ -> null);
+        parts.stream()
+                .filter(Part::isGateway)
+                .forEach(part -> ready.put(part, others.thenRunAsync(() -> startOne(part), turns)));
         return new Started(ready);
     }
 
@@ -155,22 +162,20 @@ public final class Starting {
 
     /// @throws Failure if another program listens on the port of a part that does not run
     static void refuseTakenPorts(List<Part> parts) {
-        var taken =
-                parts.stream()
-                        .filter(part -> !part.isRunning())
-                        .flatMap(part ->
-                                part.ports().stream()
-                                        .filter(port -> !Probe.isFree(port))
-                                        .map(port -> port + " (" + part.name() + ")"))
-                        .collect(joining(", "));
-        if (!taken.isEmpty()) {
-            throw new Failure(
-                    "Another program listens on port "
-                            + taken
-                            + ". End it"
-                            + (taken.contains("gateway")
-                                    ? ", or choose another port for the gateway with --port."
-                                    : "."));
+        List<String> problems = new ArrayList<>();
+        for (var part : parts.stream().filter(it -> !it.isRunning()).toList()) {
+            for (int port : part.ports().stream().filter(it -> !Probe.isFree(it)).toList()) {
+                boolean canMove = part.isGateway() && port == part.ports().getFirst();
+                problems.add(
+                        "Another program listens on port %d, which %s needs. End it%s."
+                                .formatted(
+                                        port,
+                                        part.name(),
+                                        canMove ? ", or choose another port with --port" : ""));
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new Failure(String.join("\n", problems));
         }
     }
 
@@ -190,13 +195,6 @@ public final class Starting {
             if (!failures.isEmpty()) {
                 throw new Failure(String.join("\n", failures));
             }
-        }
-
-        /// Waits until each of these parts is ready or has failed.
-        ///
-        /// @return whether all are ready
-        boolean areReady(List<Part> parts) {
-            return failures(parts).isEmpty();
         }
 
         private List<String> failures(List<Part> parts) {

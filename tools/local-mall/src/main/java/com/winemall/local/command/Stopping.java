@@ -22,7 +22,9 @@ public final class Stopping {
     }
 
     public static void stopServices(Parts parts) {
-        stop(parts.allServices());
+        var services = parts.allServices();
+        stop(services.stream().filter(Part::isGateway).toList());
+        stop(services);
     }
 
     static void stop(List<Part> parts) {

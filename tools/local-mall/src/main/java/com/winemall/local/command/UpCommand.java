@@ -4,18 +4,19 @@ import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.MallClient;
+import com.winemall.local.client.UnexpectedAnswer;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
 import com.winemall.local.parts.Settings;
-import com.winemall.local.wines.SampleWine;
+import com.winemall.local.wines.SampleShop;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,10 +26,9 @@ import picocli.CommandLine.Spec;
 /// Starts all parts and returns when they are ready.
 @Command(
         name = "up",
-        description = "Start the mall: all services, the servers that they need, and sample wines.")
+        description =
+                "Start the mall: all services, the servers that they need, and sample wines with a release.")
 public final class UpCommand implements Runnable {
-
-    private static final int WINES_AT_ONCE = 4;
 
     @Option(names = "--fresh", description = "Delete all data first.")
     boolean fresh;
@@ -103,11 +103,9 @@ public final class UpCommand implements Runnable {
             var foundation = starting.begin(parts.foundation());
             foundation.await(parts.beforeServices());
             var services = starting.begin(parts.services());
-            if (services.areReady(parts.shop())) {
-                addSampleWines(context, out);
-            }
             foundation.await();
             services.await();
+            addSamples(context, out);
             parts.faultPanel().start();
         } catch (RuntimeException e) {
             tidyUp(starting, parts, idle, out);
@@ -179,30 +177,19 @@ public final class UpCommand implements Runnable {
         }
     }
 
-    private static void addSampleWines(Context context, PrintWriter out) {
-        var mall = context.mall();
-        var wines = SampleWine.all();
-        // With the adult check for access, visitors may not read the catalogue.
-        var token = context.adminToken();
-        var there = mall.get("/api/products?size=1", token).expect(200).body();
-        if (there.at("/page/totalElements").asLong() >= wines.size()) {
+    /// Only a new mall gets them: later, the merchant may have deleted the wines, or changed the
+    /// administrator's password.
+    private static void addSamples(Context context, PrintWriter out) {
+        var done = context.home().data().resolve("samples-added");
+        if (Files.exists(done)) {
             return;
         }
-        try (var threads = Executors.newFixedThreadPool(WINES_AT_ONCE)) {
-            var stored =
-                    wines.stream()
-                            .map(wine ->
-                                    CompletableFuture.runAsync(
-                                            () -> putUp(wine, mall, token), threads))
-                            .toList();
-            stored.forEach(CompletableFuture::join);
+        try {
+            new SampleShop(context.mall(), context.adminToken(), out).fill();
+            Files.createFile(done);
+        } catch (UnexpectedAnswer | UncheckedIOException | IOException e) {
+            throw new Failure("The sample wines are not complete, because " + e.getMessage());
         }
-        out.printf("  %d sample wines added%n", wines.size());
-    }
-
-    private static void putUp(SampleWine wine, MallClient mall, String token) {
-        var key = Map.of("Idempotency-Key", "cellar-" + wine.key());
-        mall.post("/api/products", token, wine.product(), key).expect(201);
     }
 
     private static void sayWhereThingsAre(Context context, PrintWriter out, double seconds) {

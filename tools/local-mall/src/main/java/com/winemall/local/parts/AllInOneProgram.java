@@ -12,8 +12,10 @@ import java.util.function.Supplier;
 /// starts, so it can be restarted with other settings.
 final class AllInOneProgram {
 
-    /// The address of `com.winemall.allinone.ControlServer`.
-    private static final String SERVICES = "http://127.0.0.1:8087/services/";
+    /// The port of `com.winemall.allinone.ControlServer`.
+    static final int CONTROL_PORT = 8087;
+
+    private static final String SERVICES = Roster.address(CONTROL_PORT) + "/services/";
 
     private final MallHome home;
     private final Part process;

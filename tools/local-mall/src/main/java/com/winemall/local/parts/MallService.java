@@ -8,11 +8,11 @@ import java.util.stream.IntStream;
 enum MallService {
     USER_SERVICE("user-service", 8081, 128),
     PRODUCT_SERVICE("product-service", 8082, 128),
-    GATEWAY("gateway", 8080, 384),
     ORDER_SERVICE("order-service", 8083, 256),
     ORDER_ORCHESTRATOR("order-orchestrator", 8085, 160),
     COUPON_SERVICE("coupon-service", 8084, 256),
-    NOTIFICATION_SERVICE("notification-service", 8086, 128);
+    NOTIFICATION_SERVICE("notification-service", 8086, 128),
+    GATEWAY("gateway", 8080, 384);
 
     /// Difference between the ports of two instances.
     private static final int PORT_STEP = 100;

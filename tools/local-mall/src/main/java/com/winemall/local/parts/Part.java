@@ -8,7 +8,7 @@ public interface Part {
 
     String name();
 
-    /// The ports on which it listens.
+    /// The ports on which it listens, beginning with the one for its clients.
     List<Integer> ports();
 
     /// The process, if it runs.
@@ -46,6 +46,12 @@ public interface Part {
 
     /// Kills it (SIGKILL).
     void kill();
+
+    /// A gateway starts after the other parts and stops before them, because it reports each
+    /// service that it cannot reach.
+    default boolean isGateway() {
+        return name().startsWith(MallService.GATEWAY.id);
+    }
 
     default boolean isRunning() {
         return process().isPresent();

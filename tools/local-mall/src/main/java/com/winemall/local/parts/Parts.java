@@ -89,7 +89,7 @@ public final class Parts {
             for (var service : MallService.values()) {
                 services.put(
                         service.id,
-                        new ServiceInOneProcess(service.id, programs.port(service, 1), program));
+                        new ServiceInOneProcess(service.id, ports(service, 1), program));
             }
             return;
         }
@@ -114,13 +114,6 @@ public final class Parts {
     /// All configured instances of all services, the first ones first.
     public List<Part> services() {
         return services.values().stream().filter(this::isWanted).toList();
-    }
-
-    /// The parts that are needed to add the sample wines.
-    public List<Part> shop() {
-        return Stream.of(MallService.USER_SERVICE, MallService.PRODUCT_SERVICE, MallService.GATEWAY)
-                .map(service -> service(service.id))
-                .toList();
     }
 
     /// Services that can have several instances. There is no load balancer in front of the gateway.
@@ -262,9 +255,21 @@ public final class Parts {
         int port = programs.port(service, instance);
         return jvm(
                 name(service.id, instance),
-                List.of(port),
+                ports(service, instance),
                 () -> programs.service(service, instance),
                 () -> Probe.answers(Roster.address(port) + "/actuator/health/readiness"));
+    }
+
+    /// The gateway also stands for the port on which the one process reports its services.
+    private List<Integer> ports(MallService service, int instance) {
+        int port = programs.port(service, instance);
+        if (service != MallService.GATEWAY) {
+            return List.of(port);
+        }
+        int metrics = MallService.gatewayMetricsPort(instance);
+        return settings.oneProcess()
+                ? List.of(port, metrics, AllInOneProgram.CONTROL_PORT)
+                : List.of(port, metrics);
     }
 
     /// @param command everything after `java`; called at each start

@@ -8,12 +8,7 @@ import java.util.Optional;
 /// starting it starts all.
 ///
 /// @param all the process
-record ServiceInOneProcess(String name, int port, AllInOneProgram all) implements Part {
-
-    @Override
-    public List<Integer> ports() {
-        return List.of(port);
-    }
+record ServiceInOneProcess(String name, List<Integer> ports, AllInOneProgram all) implements Part {
 
     @Override
     public Optional<ProcessHandle> process() {

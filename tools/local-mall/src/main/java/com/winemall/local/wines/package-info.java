@@ -1,4 +1,4 @@
-/// The sample wines of a new mall.
+/// The sample wines and the release of a new mall.
 @NullMarked
 package com.winemall.local.wines;
 

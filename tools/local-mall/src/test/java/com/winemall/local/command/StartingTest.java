@@ -8,11 +8,14 @@ import com.winemall.local.parts.Part;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +24,7 @@ class StartingTest {
 
     @TempDir private Path directory;
 
+    private final List<String> launched = new CopyOnWriteArrayList<>();
     private Starting starting;
 
     @BeforeEach
@@ -40,7 +44,7 @@ class StartingTest {
                 .isInstanceOf(Failure.class)
                 .hasMessageContainingAll("one failed to start", "other failed to start")
                 .hasMessageNotContaining("good");
-        assertThat(started.areReady(List.of(good))).isTrue();
+
         assertThat(good.isReady()).isTrue();
     }
 
@@ -51,8 +55,34 @@ class StartingTest {
 
         var started = starting.begin(List.of(late));
 
-        assertThat(started.areReady(List.of(late))).isFalse();
+        assertThatThrownBy(started::await).hasMessage("late was not started");
         assertThat(late.isRunning()).isFalse();
+    }
+
+    @Test
+    void the_gateway_starts_last_even_if_a_service_has_failed() {
+        var parts =
+                List.<Part>of(
+                        new FakePart("gateway", false),
+                        new FakePart("broken", true),
+                        new FakePart("good", false));
+
+        assertThatThrownBy(() -> starting.start(parts)).hasMessageContaining("broken");
+
+        assertThat(launched).hasSize(3).endsWith("gateway");
+    }
+
+    @Test
+    void a_port_that_is_taken_is_named_and_nothing_starts() throws IOException {
+        try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var gateway = new FakePart("gateway", false);
+            gateway.ports = List.of(other.getLocalPort());
+
+            assertThatThrownBy(() -> starting.start(List.of(new FakePart("good", false), gateway)))
+                    .isInstanceOf(Failure.class)
+                    .hasMessageContainingAll("port " + other.getLocalPort(), "gateway", "--port");
+            assertThat(launched).isEmpty();
+        }
     }
 
     @Test
@@ -70,11 +100,12 @@ class StartingTest {
     }
 
     /// Runs in this process.
-    private static final class FakePart implements Part {
+    private final class FakePart implements Part {
 
         private final String name;
         private final boolean fails;
         private volatile boolean runs;
+        private List<Integer> ports = List.of();
 
         FakePart(String name, boolean fails) {
             this.name = name;
@@ -88,7 +119,7 @@ class StartingTest {
 
         @Override
         public List<Integer> ports() {
-            return List.of();
+            return ports;
         }
 
         @Override
@@ -98,6 +129,7 @@ class StartingTest {
 
         @Override
         public void start() {
+            launched.add(name);
             runs = true;
         }
 

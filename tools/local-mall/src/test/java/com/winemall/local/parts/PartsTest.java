@@ -60,7 +60,7 @@ class PartsTest {
 
         var ports = parts(everything).all().stream().flatMap(it -> it.ports().stream()).toList();
 
-        assertThat(ports).doesNotHaveDuplicates().hasSize(9 + 1 + 6 * 4);
+        assertThat(ports).doesNotHaveDuplicates().hasSize(9 + 2 + 6 * 4);
     }
 
     @Test
