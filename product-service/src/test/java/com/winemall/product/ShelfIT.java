@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -273,6 +274,30 @@ class ShelfIT {
                 .expectBody()
                 .jsonPath("$.errors[*].field")
                 .isEqualTo(List.of("ko", "under"));
+    }
+
+    @Test
+    void the_ledger_of_a_wine_can_be_written_while_the_timer_writes_its_search_texts() {
+        var wine = add("A", Map.of());
+
+        transaction.executeWithoutResult(_ -> {
+            jdbc.sql("update product set searchable_at = null where id = ?")
+                    .param(wine.value())
+                    .update();
+            assertThat(searchTexts.handleDue(Integer.MAX_VALUE)).isPositive();
+
+            // Another connection takes the lock that the ledger's foreign key needs.
+            var referred =
+                    CompletableFuture.supplyAsync(
+                            () ->
+                                    jdbc.sql(
+                                                    "select id from product where id = ? for key share nowait")
+                                            .param(wine.value())
+                                            .query(UUID.class)
+                                            .single(),
+                            Thread::startVirtualThread);
+            assertThat(referred.join()).isEqualTo(wine.value());
+        });
     }
 
     /// Does the work of the timer at once. The timer may hold some of the rows meanwhile.

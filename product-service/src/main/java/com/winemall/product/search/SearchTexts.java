@@ -73,6 +73,9 @@ class SearchTexts implements DueRows {
 
     /// The timer pauses while a list of wines is imported, because it would take most of the
     /// processor from the import and the shop.
+    ///
+    /// The lock is not `for update`, which would make the foreign key of a stock movement wait, and
+    /// with it every payment for these products.
     @Override
     public int handleDue(int max) {
         var due =
@@ -83,7 +86,7 @@ class SearchTexts implements DueRows {
                                   and not exists (select from product_import where ended_at is null)
                                 order by id
                                 limit :max
-                                for update skip locked
+                                for no key update skip locked
                                 """)
                         .param("max", max)
                         .query((row, _) -> new ProductId(row.getObject("id", UUID.class)))
