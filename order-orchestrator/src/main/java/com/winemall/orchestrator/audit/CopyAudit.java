@@ -7,21 +7,17 @@ import com.winemall.audit.Violation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.RestClientException;
 
 /// Finds lost events by checking the [CopyRule]s. As with the rules about orders, a difference
 /// counts only if it is older than the grace period, and a second reading returns the same.
 final class CopyAudit {
-
-    private static final UUID BEFORE_ALL = new UUID(0, 0);
 
     private final FactReader reader;
 
@@ -62,9 +58,11 @@ final class CopyAudit {
     /// @throws RestClientException if a service does not answer
     List<Difference> differences(CopyRule rule, Selection selection) {
         List<Difference> differences = new ArrayList<>();
-        readPages(
+        reader.forEachPage(
                 rule.original(),
                 selection,
+                Items.class,
+                Items::id,
                 originals -> {
                     var copies = copiesOf(rule, originals);
                     for (var original : originals) {
@@ -80,24 +78,8 @@ final class CopyAudit {
     }
 
     private Map<UUID, Items> copiesOf(CopyRule rule, List<Items> originals) {
-        Map<UUID, Items> copies = new HashMap<>();
-        readPages(
-                rule.copy(),
-                Selection.of(originals.stream().map(Items::id).toList()),
-                page -> page.forEach(copy -> copies.put(copy.id(), copy)));
-        return copies;
-    }
-
-    private void readPages(FactList list, Selection selection, Consumer<List<Items>> action) {
-        for (var page = page(list, selection, BEFORE_ALL);
-                !page.isEmpty();
-                page = page(list, selection, page.getLast().id())) {
-            action.accept(page);
-        }
-    }
-
-    private List<Items> page(FactList list, Selection selection, UUID after) {
-        return reader.page(list, selection, after, Items.class);
+        var ids = originals.stream().map(Items::id).toList();
+        return reader.byId(rule.copy(), Selection.of(ids), Items.class, Items::id);
     }
 
     /// What one service knows about an order, a member, a wine or a sale.

@@ -12,11 +12,9 @@ import org.springframework.web.client.RestClientException;
 /// Reads a list of another service page by page, up to its end or the first failure.
 final class Cursor {
 
-    private static final UUID BEFORE_ALL = new UUID(0, 0);
-
     private final Function<UUID, List<Fact>> pages;
     private final Deque<Fact> read = new ArrayDeque<>();
-    private UUID last = BEFORE_ALL;
+    private UUID last = FactReader.BEFORE_ALL;
     private boolean atEnd;
     private @Nullable RestClientException failure;
 

@@ -2,8 +2,12 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.AuditApi;
 import com.winemall.starter.calls.ServiceClients;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.core.JacksonException;
@@ -12,12 +16,40 @@ import tools.jackson.databind.json.JsonMapper;
 /// Reads the lists of other services with the token of one audit.
 final class FactReader {
 
+    static final UUID BEFORE_ALL = new UUID(0, 0);
+
     private final ServiceClients clients;
     private final Supplier<String> authorization;
 
     FactReader(ServiceClients clients, Supplier<String> authorization) {
         this.clients = clients;
         this.authorization = authorization;
+    }
+
+    /// Passes all selected rows to the action, page by page.
+    ///
+    /// @throws RestClientException see [#page]
+    <T> void forEachPage(
+            FactList list,
+            Selection selection,
+            Class<T> type,
+            Function<T, UUID> id,
+            Consumer<List<T>> action) {
+        List<T> rows = page(list, selection, BEFORE_ALL, type);
+        while (!rows.isEmpty()) {
+            action.accept(rows);
+            rows = page(list, selection, id.apply(rows.getLast()), type);
+        }
+    }
+
+    /// Returns all selected rows by their ids.
+    ///
+    /// @throws RestClientException see [#page]
+    <T> Map<UUID, T> byId(FactList list, Selection selection, Class<T> type, Function<T, UUID> id) {
+        Map<UUID, T> all = new HashMap<>();
+        forEachPage(
+                list, selection, type, id, rows -> rows.forEach(it -> all.put(id.apply(it), it)));
+        return all;
     }
 
     /// Returns the next selected rows after an id, or none at the end of the list.

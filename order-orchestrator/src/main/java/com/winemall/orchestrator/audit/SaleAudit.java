@@ -5,11 +5,8 @@ import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
 import com.winemall.starter.calls.ShopService;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.RestClientException;
 
@@ -21,7 +18,8 @@ import org.springframework.web.client.RestClientException;
 final class SaleAudit {
 
     private static final AuditRule RULE = AuditRule.SALE_HAS_ITS_UNITS;
-    private static final UUID BEFORE_ALL = new UUID(0, 0);
+    private static final FactList SALES = new FactList(ShopService.ORDERS, "sales");
+    private static final FactList UNITS = new FactList(ShopService.PRODUCTS, "sale-units");
 
     private final FactReader reader;
     private final Selection selection;
@@ -34,7 +32,7 @@ final class SaleAudit {
     Check check() {
         try {
             var before = sales();
-            var units = read(ShopService.PRODUCTS, "sale-units", Units.class, Units::saleId);
+            var units = reader.byId(UNITS, selection, Units.class, Units::saleId);
             var after = sales();
             var problems =
                     before.values().stream()
@@ -77,23 +75,7 @@ final class SaleAudit {
     }
 
     private Map<UUID, Sale> sales() {
-        return read(ShopService.ORDERS, "sales", Sale.class, Sale::saleId);
-    }
-
-    private <T> Map<UUID, T> read(
-            ShopService service, String list, Class<T> type, Function<T, UUID> id) {
-        Map<UUID, T> all = new HashMap<>();
-        var after = BEFORE_ALL;
-        while (true) {
-            List<T> page = reader.page(new FactList(service, list), selection, after, type);
-            if (page.isEmpty()) {
-                return all;
-            }
-            for (var row : page) {
-                after = id.apply(row);
-                all.put(after, row);
-            }
-        }
+        return reader.byId(SALES, selection, Sale.class, Sale::saleId);
     }
 
     /// @param available the earmarked units that product-service has reported to the sale

@@ -241,20 +241,13 @@ class ShopAudit {
         var needs = suspect.rule().needs();
         Map<Source, Fact> facts = new EnumMap<>(Source.class);
         for (var source : needs) {
-            source.read(reader, new Selection.All(1), before(id)).stream()
-                    .filter(fact -> fact.orderId().equals(id))
+            source.read(reader, Selection.of(List.of(id)), FactReader.BEFORE_ALL)
                     .forEach(fact -> facts.put(source, fact));
         }
         var again = new Facts(id, facts, sagas.of(List.of(id)).get(id));
         return suspect.isStrict()
                 ? suspect.rule().test().apply(again, clock.instant()) != null
                 : suspect.facts().only(needs).equals(again);
-    }
-
-    /// Returns the preceding id, so that the page after it starts with the given id.
-    private static UUID before(UUID id) {
-        long low = id.getLeastSignificantBits();
-        return new UUID(id.getMostSignificantBits() - (low == 0 ? 1 : 0), low - 1);
     }
 
     static Check unanswered(ShopService service, RestClientException e) {
