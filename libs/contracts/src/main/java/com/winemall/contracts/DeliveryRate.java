@@ -17,8 +17,15 @@ import org.jspecify.annotations.Nullable;
 public record DeliveryRate(
         @Nullable String zone, List<DeliveryPrice> prices, @Nullable Long freeFrom) {
 
+    /// @throws IllegalArgumentException if a larger parcel costs less, because giving up a bottle
+    ///   could then raise the cost
     public DeliveryRate {
         prices = List.copyOf(prices);
+        for (int i = 1; i < prices.size(); i++) {
+            if (prices.get(i).cost() < prices.get(i - 1).cost()) {
+                throw new IllegalArgumentException("a larger parcel costs less: " + prices);
+            }
+        }
     }
 
     /// Returns a rate with one price for any number of bottles.
@@ -52,9 +59,7 @@ public record DeliveryRate(
 
     /// Returns whether further bottles can make the delivery cheaper.
     public boolean canFallWithMoreBottles() {
-        return freeFrom != null
-                || IntStream.range(1, prices.size())
-                        .anyMatch(it -> prices.get(it).cost() < prices.get(it - 1).cost());
+        return freeFrom != null;
     }
 
     /// Returns the price of the smallest parcel.
