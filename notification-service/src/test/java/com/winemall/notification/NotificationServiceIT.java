@@ -410,12 +410,12 @@ class NotificationServiceIT {
     void each_withdrawal_and_its_refusal_is_a_mail_once() {
         USERS.send(registered("Jane", "en"));
         var line = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 20_000, 1);
-        var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE);
+        var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE, null);
 
         List.<OrderEvent>of(
                         first,
                         first,
-                        new OrderEvent.WithdrawalRequested(order, 7, customer, line, DUE),
+                        new OrderEvent.WithdrawalRequested(order, 7, customer, line, DUE, null),
                         new OrderEvent.WithdrawalEnded(
                                 order, 8, customer, line, true, "It was opened.", DUE))
                 .forEach(ORDERS::send);

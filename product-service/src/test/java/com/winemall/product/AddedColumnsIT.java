@@ -81,7 +81,7 @@ class AddedColumnsIT {
         assertThat(reply(reserve(order, lines))).isInstanceOf(StockReserved.class);
         assertThat(reply(new CommitStock(id(order, "commit"), order, lines)))
                 .isInstanceOf(StockCommitted.class);
-        assertThat(reply(new ReturnStock(id(order, "return"), order, lines)))
+        assertThat(reply(new ReturnStock(id(order, "return"), order, lines, null)))
                 .isInstanceOf(StockReturned.class);
     }
 
@@ -107,7 +107,7 @@ class AddedColumnsIT {
                                         null,
                                         null)))
                 .isInstanceOf(StockAllotted.class);
-        assertThat(reply(new ReturnAllotment(new CommandId(event + "/return"), event)))
+        assertThat(reply(new ReturnAllotment(new CommandId(event + "/return"), event, null, null)))
                 .isInstanceOf(AllotmentReturned.class);
     }
 

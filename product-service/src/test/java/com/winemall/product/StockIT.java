@@ -113,7 +113,7 @@ class StockIT {
         replies.await(reply -> reply instanceof StockCommitted it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(6, 0, 6, 0));
 
-        commands.send(new ReturnStock(id(order, "return"), order, List.of(units(wine, 4))));
+        commands.send(new ReturnStock(id(order, "return"), order, List.of(units(wine, 4)), null));
         replies.await(reply -> reply instanceof StockReturned it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 10, 0));
     }

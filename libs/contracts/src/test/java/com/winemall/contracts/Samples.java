@@ -409,7 +409,7 @@ final class Samples {
                 new OrderEvent.OrderAddedToBox(ORDER, 7, CUSTOMER, new OrderId(id(60)), AT));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderEvent.WithdrawalRequested(ORDER, 7, CUSTOMER, returned, AT));
+                new OrderEvent.WithdrawalRequested(ORDER, 7, CUSTOMER, returned, AT, null));
         add(
                 Topics.ORDER_EVENTS,
                 "damaged",
@@ -453,6 +453,8 @@ final class Samples {
                         PRICED_LINES,
                         List.of(),
                         null,
+                        null,
+                        null,
                         null));
         add(
                 Topics.ORDER_EVENTS,
@@ -468,6 +470,8 @@ final class Samples {
                         true,
                         PRICED_LINES,
                         List.of(),
+                        null,
+                        null,
                         null,
                         null));
         add(
@@ -651,7 +655,7 @@ final class Samples {
         add(Topics.PRODUCT_COMMANDS, new ReleaseStock(UNDO_CHECK_STOCK, ORDER, LINES));
         add(Topics.PRODUCT_COMMANDS, new ReduceStock(REDUCE_STOCK, ORDER, 6, LEFT));
         add(Topics.PRODUCT_COMMANDS, new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, WRITTEN_OFF));
-        add(Topics.PRODUCT_COMMANDS, "bare", new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES));
+        add(Topics.PRODUCT_COMMANDS, "bare", new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, null));
         var item = new SaleId(UUID.fromString("01950000-0000-7000-8000-0000000000e2"));
         add(
                 Topics.PRODUCT_COMMANDS,
@@ -676,7 +680,7 @@ final class Samples {
                 Topics.PRODUCT_COMMANDS,
                 "bare",
                 new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, null, null));
-        add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, EVENT));
+        add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, EVENT, null, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "heir",
@@ -884,6 +888,8 @@ final class Samples {
                         false,
                         List.of(new PricedLine(MARGAUX, TITLE, 450_000, 2)),
                         List.of(new PricedLine(MARGAUX, TITLE, 450_000, 1)),
+                        null,
+                        null,
                         null,
                         null));
     }

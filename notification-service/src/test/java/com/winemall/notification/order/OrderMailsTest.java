@@ -232,7 +232,7 @@ class OrderMailsTest {
                         OrderMails.mailOf(
                                 new OrderRefunded(
                                         order, 6, customer, 90_000, NOW, null, null, false,
-                                        List.of(), List.of(), null, null)))
+                                        List.of(), List.of(), null, null, null, null)))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,

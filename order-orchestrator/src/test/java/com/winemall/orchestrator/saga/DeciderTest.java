@@ -644,6 +644,8 @@ class DeciderTest {
                                         List.of(),
                                         List.of(),
                                         null,
+                                        null,
+                                        null,
                                         null))
                         .saga();
 
@@ -673,6 +675,8 @@ class DeciderTest {
                                 false,
                                 List.of(),
                                 List.of(),
+                                null,
+                                null,
                                 null,
                                 null));
 
@@ -1059,7 +1063,7 @@ class DeciderTest {
                         (_, id) -> new CommitStock(id, anOrder().orderId(), List.of()),
                         SagaState.COMMIT_STOCK)
                 .compensatedBy(
-                        (_, id) -> new ReturnStock(id, anOrder().orderId(), List.of()),
+                        (_, id) -> new ReturnStock(id, anOrder().orderId(), List.of(), null),
                         SagaState.ROLLBACK_COMMIT);
     }
 

@@ -60,7 +60,7 @@ public final class Asked {
     }
 
     public static ReturnAllotment returnAllotment(SaleId event) {
-        return new ReturnAllotment(new CommandId(event + "/return"), event);
+        return new ReturnAllotment(new CommandId(event + "/return"), event, null, null);
     }
 
     public static ReserveStock reserve(OrderId order, @Nullable SaleId event, OrderLine... lines) {
@@ -110,6 +110,6 @@ public final class Asked {
     }
 
     public static ReturnStock takeBack(OrderId order, OrderLine... lines) {
-        return new ReturnStock(new CommandId(order + "/take-back"), order, List.of(lines));
+        return new ReturnStock(new CommandId(order + "/take-back"), order, List.of(lines), null);
     }
 }

@@ -758,7 +758,7 @@ class StockBatchTest {
     }
 
     private StockReply takeBack(OrderId order, OrderLine... lines) {
-        return handle(new ReturnStock(returnId(order), order, List.of(lines)));
+        return handle(new ReturnStock(returnId(order), order, List.of(lines), null));
     }
 
     private StockReply handle(StockCommand command) {

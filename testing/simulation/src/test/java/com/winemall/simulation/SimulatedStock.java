@@ -157,7 +157,7 @@ final class SimulatedStock implements SimulatedService {
 
     Following endEvent() {
         return transaction(
-                (batch, _) -> batch.handle(new ReturnAllotment(new CommandId("return"), EVENT)));
+                (batch, _) -> batch.handle(new ReturnAllotment(new CommandId("return"), EVENT, null, null)));
     }
 
     private Following transaction(BiConsumer<StockBatch, Following> work) {

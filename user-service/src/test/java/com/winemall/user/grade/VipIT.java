@@ -170,6 +170,8 @@ class VipIT {
                 List.of(),
                 List.of(),
                 null,
+                null,
+                null,
                 null);
     }
 

@@ -322,18 +322,7 @@ public sealed interface OrderEvent extends Message {
             PricedLine line,
             Instant requestedAt,
             @Nullable ReturnReason reason)
-            implements OrderEvent {
-
-        /// Creates a withdrawal without a reason.
-        public WithdrawalRequested(
-                OrderId orderId,
-                long version,
-                CustomerId customerId,
-                PricedLine line,
-                Instant requestedAt) {
-            this(orderId, version, customerId, line, requestedAt, null);
-        }
-    }
+            implements OrderEvent {}
 
     /// A withdrawal has ended without a refund.
     ///
@@ -410,37 +399,6 @@ public sealed interface OrderEvent extends Message {
             removed = List.copyOf(removed);
             kept = List.copyOf(kept);
             bought = bought == null ? null : List.copyOf(bought);
-        }
-
-        /// Creates a refund that names neither a delivery cost nor what was bought.
-        public OrderRefunded(
-                OrderId orderId,
-                long version,
-                CustomerId customerId,
-                long amount,
-                Instant refundedAt,
-                @Nullable String settlement,
-                @Nullable String message,
-                boolean inFull,
-                List<PricedLine> removed,
-                List<PricedLine> kept,
-                @Nullable Long repriced,
-                @Nullable Long deduction) {
-            this(
-                    orderId,
-                    version,
-                    customerId,
-                    amount,
-                    refundedAt,
-                    settlement,
-                    message,
-                    inFull,
-                    removed,
-                    kept,
-                    repriced,
-                    deduction,
-                    null,
-                    null);
         }
     }
 

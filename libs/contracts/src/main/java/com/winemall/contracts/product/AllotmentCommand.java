@@ -82,10 +82,5 @@ public sealed interface AllotmentCommand extends ProductCommand {
     @WireName("ReturnAllotment")
     record ReturnAllotment(
             CommandId commandId, SaleId saleId, @Nullable SaleId heir, @Nullable Integer writtenOff)
-            implements AllotmentCommand {
-
-        public ReturnAllotment(CommandId commandId, SaleId saleId) {
-            this(commandId, saleId, null, null);
-        }
-    }
+            implements AllotmentCommand {}
 }

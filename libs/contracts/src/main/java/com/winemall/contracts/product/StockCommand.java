@@ -108,9 +108,5 @@ public sealed interface StockCommand extends ProductCommand {
         public ReturnStock {
             lines = List.copyOf(lines);
         }
-
-        public ReturnStock(CommandId commandId, OrderId orderId, List<OrderLine> lines) {
-            this(commandId, orderId, lines, null);
-        }
     }
 }

@@ -123,7 +123,7 @@ class SagaArchiveIT {
         var left = List.of(new ReducedLine(WINE, 1, 0));
 
         archiveAfter(91, order);
-        handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now));
+        handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now, null));
         archiveAfter(91, order);
         var reduced =
                 handle(

@@ -252,7 +252,7 @@ class TimelineIT {
         mall.publish(shipped(order, 5));
         mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
         mall.publish(new OrderEvent.DeliveryWithdrawn(id, 7, customer, now));
-        mall.publish(new OrderEvent.WithdrawalRequested(id, 8, customer, line, now));
+        mall.publish(new OrderEvent.WithdrawalRequested(id, 8, customer, line, now, null));
         mall.publish(
                 new OrderEvent.WithdrawalEnded(id, 9, customer, line, true, "It was opened.", now));
 
@@ -404,6 +404,8 @@ class TimelineIT {
                         List.of(),
                         List.of(),
                         null,
+                        null,
+                        null,
                         null));
 
         assertThat(timeline(order, 12).subList(6, 12))
@@ -440,6 +442,8 @@ class TimelineIT {
                         false,
                         List.of(),
                         List.of(),
+                        null,
+                        null,
                         null,
                         null));
         mall.publish(mall.cancelRequest(order));
@@ -820,6 +824,8 @@ class TimelineIT {
                             false,
                             List.of(),
                             List.of(),
+                            null,
+                            null,
                             null,
                             null));
         }
