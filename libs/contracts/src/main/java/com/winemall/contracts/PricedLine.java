@@ -15,7 +15,7 @@ public record PricedLine(
         int quantity,
         @Nullable Integer packSize) {
 
-    /// Of single bottles.
+    /// Creates a line of single bottles.
     public PricedLine(ProductId productId, LocalizedText title, long unitPrice, int quantity) {
         this(productId, title, unitPrice, quantity, null);
     }

@@ -7,20 +7,20 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/// The night, from 22:00 to 9:00, in which no long time to answer ends. Times under an hour are for
-/// customers who are present, and are exact.
+/// Keeps deadlines out of the night, from 22:00 to 9:00. A window of less than an hour is for a
+/// customer who is present, and is never extended.
 public final class QuietHours {
 
     private static final LocalTime START = LocalTime.of(22, 0);
     private static final LocalTime END = LocalTime.of(9, 0);
     private static final Duration LONG = Duration.ofHours(1);
 
-    /// With the hour that is added when summer time ends.
+    /// This includes the hour that is added when summer time ends.
     private static final Duration NIGHT_MAX = Duration.ofHours(12);
 
     private QuietHours() {}
 
-    /// The end of a time to answer; 9:00 if a long one would end at night.
+    /// Returns the end of the window, or 9:00 if a long window would end at night.
     public static Instant deadline(Instant from, Duration window, ZoneId zone) {
         var end = from.plus(window);
         var night = nightOf(end, zone);
@@ -29,12 +29,12 @@ public final class QuietHours {
                 : night.plusDays(1).atTime(END).atZone(zone).toInstant();
     }
 
-    /// How long a time to answer lasts at most, whenever it begins.
+    /// Returns the most that [#deadline] can make of the window.
     public static Duration longest(Duration window) {
         return isLong(window) ? window.plus(NIGHT_MAX) : window;
     }
 
-    /// The same time by day; at night, an hour before that night begins.
+    /// Returns the given time if it is by day, and otherwise 21:00 before that night.
     public static Instant byDay(Instant at, ZoneId zone) {
         var night = nightOf(at, zone);
         return night == null ? at : night.atTime(START.minusHours(1)).atZone(zone).toInstant();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record ReducedLine(
         ProductId productId, int quantity, int writtenOff, @Nullable Integer packSize) {
 
-    /// Of single bottles.
+    /// Creates a line of single bottles.
     public ReducedLine(ProductId productId, int quantity, int writtenOff) {
         this(productId, quantity, writtenOff, null);
     }

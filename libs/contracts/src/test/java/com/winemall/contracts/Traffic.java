@@ -93,7 +93,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     OrderCollected.class)),
                     on(
                             Topics.ORDER_ENTRIES,
-                            "Results of all entries to sale events.",
+                            "Results of all entries to sales.",
                             sends(
                                     "order-service",
                                     "Sends the results in the background.",
@@ -104,7 +104,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     EntryDecided.class)),
                     on(
                             Topics.ORDER_QUEUES,
-                            "Places in the queues of sale events, and on the lists of allocations.",
+                            "Places in the queues of sales, and on the lists of allocations.",
                             sends("order-service", "Sends the events.", QueueEvent.class),
                             receives(
                                     "notification-service",
@@ -150,7 +150,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     WinnerTold.class),
                             receives(
                                     "order-service",
-                                    "Opens the event or reports the missing stock, and settles the allotment at the end. Extends payment deadlines.",
+                                    "Opens the sale or reports the missing stock, and settles the allotment at the end. Extends payment deadlines.",
                                     OrderReply.class)),
                     on(
                             Topics.PRODUCT_COMMANDS,
@@ -161,7 +161,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     StockCommand.class),
                             sends(
                                     "order-service",
-                                    "Reserves and returns the stock of a sale event, and extends the hold of an order.",
+                                    "Reserves and returns the stock of a sale, and extends the hold of an order.",
                                     AllotmentCommand.class,
                                     ExtendHold.class),
                             receives(

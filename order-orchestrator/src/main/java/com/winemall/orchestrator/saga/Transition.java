@@ -107,8 +107,8 @@ final class Transition {
         reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromQueue());
     }
 
-    void discount(long won, @Nullable Long minimum) {
-        discount = won;
+    void discount(long amount, @Nullable Long minimum) {
+        discount = amount;
         couponMinimum = minimum;
     }
 

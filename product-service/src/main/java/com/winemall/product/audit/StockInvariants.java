@@ -51,7 +51,7 @@ class StockInvariants {
     /// Units that orders give back after the end of a sale no longer count as the sale's, so a
     /// returned allotment may add up to less than its quantity.
     @Bean
-    Invariant anEventSellsWhatItWasAllotted() {
+    Invariant aSaleSellsWhatItWasAllotted() {
         return new Invariant(
                 AuditRule.ALLOTMENT_ADDS_UP,
                 """
@@ -92,7 +92,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant onlyAnEventsOrdersHaveItsUnits() {
+    Invariant onlyASalesOrdersHaveItsUnits() {
         return new Invariant(
                 AuditRule.ORDER_DRAWS_FROM_ALLOTMENT,
                 """
@@ -110,7 +110,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant plannedEventsComeBeforeTheShelf() {
+    Invariant plannedSalesComeBeforeTheShelf() {
         return new Invariant(
                 AuditRule.EARMARK_COMES_FIRST,
                 """
@@ -206,7 +206,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant theLineIsCountedRight() {
+    Invariant theQueueIsCountedRight() {
         return new Invariant(
                 AuditRule.QUEUE_IS_COUNTED,
                 """

@@ -52,12 +52,12 @@ class StockRepairController implements StockRepairApi {
                         """
                         select order_id from stock_hold
                         where product_id = :id and state in ('HELD', 'COMMITTED')
-                          and sale_id is not distinct from :event::uuid
+                          and sale_id is not distinct from :sale::uuid
                         order by created_at desc, order_id desc
                         limit :max
                         """)
                 .param("id", id)
-                .param("event", saleId)
+                .param("sale", saleId)
                 .param("max", BUYERS_MAX)
                 .query((row, _) -> row.getObject("order_id", UUID.class))
                 .list();

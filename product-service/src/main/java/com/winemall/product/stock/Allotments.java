@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Allotments {
 
     private final Map<Key, Allotment> byCommand = new HashMap<>();
-    private final Map<SaleId, Allotment> byEvent = new HashMap<>();
+    private final Map<SaleId, Allotment> bySale = new HashMap<>();
     private final Map<Key, Allotment> changed = new LinkedHashMap<>();
     private final Map<SaleId, AllotmentTaken> notices = new LinkedHashMap<>();
 
@@ -36,7 +36,7 @@ final class Allotments {
     /// Returns the allotment that this command made, or else the one that the sale has.
     @Nullable Allotment answering(AllotStock command) {
         var made = byCommand.get(new Key(command.saleId(), command.commandId()));
-        return made == null ? byEvent.get(command.saleId()) : made;
+        return made == null ? bySale.get(command.saleId()) : made;
     }
 
     /// A sale without a price of its own gets the list price.
@@ -49,7 +49,7 @@ final class Allotments {
 
     /// Raises an open allotment to the command's quantity. Its price does not change.
     AllotmentReply grow(AllotStock command, Stock stock) {
-        var allotment = Objects.requireNonNull(byEvent.get(command.saleId()));
+        var allotment = Objects.requireNonNull(bySale.get(command.saleId()));
         var open = Objects.requireNonNull(open(command.saleId()));
         int more = command.quantity() - open.units().granted();
         var grown = allotment.to(new State.Open(open.units().plus(more), open.rest() + more));
@@ -59,7 +59,7 @@ final class Allotments {
 
     /// Takes units that no order has out of an open allotment.
     void shrink(SaleId saleId, int givenBack, int writtenOff) {
-        var allotment = Objects.requireNonNull(byEvent.get(saleId));
+        var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
         put(
                 allotment.to(
@@ -70,7 +70,7 @@ final class Allotments {
 
     /// Removes units that were sold at the counter, and notes that the sale must be told.
     void take(SaleId saleId, int sold) {
-        var allotment = Objects.requireNonNull(byEvent.get(saleId));
+        var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
         var units = open.units().soldAtCounter(sold);
         put(allotment.to(new State.Open(units, open.rest() - sold)));
@@ -84,7 +84,7 @@ final class Allotments {
 
     /// Has no effect on a sale that has ended.
     void promise(SaleId saleId, Promise promised) {
-        var allotment = byEvent.get(saleId);
+        var allotment = bySale.get(saleId);
         if (allotment != null
                 && allotment.state() instanceof State.Open(var units, int rest)
                 && promised.replaces(units.promised())) {
@@ -101,7 +101,7 @@ final class Allotments {
 
     /// Returns the open sales that have units of this product left, the newest first.
     List<SaleId> openSales(ProductId productId) {
-        return byEvent.keySet().stream()
+        return bySale.keySet().stream()
                 .filter(sale -> left(sale, productId) > 0)
                 .sorted(Comparator.reverseOrder())
                 .toList();
@@ -109,7 +109,7 @@ final class Allotments {
 
     /// Whether the sale has opened or ended.
     boolean has(SaleId saleId) {
-        return byEvent.containsKey(saleId);
+        return bySale.containsKey(saleId);
     }
 
     AllotmentReply refuse(AllotStock command, int available) {
@@ -128,7 +128,7 @@ final class Allotments {
     }
 
     private int closed(ReturnAllotment command) {
-        var allotment = byEvent.get(command.saleId());
+        var allotment = bySale.get(command.saleId());
         if (allotment == null) {
             put(new Allotment(command.saleId(), command.commandId(), new State.Forgone()));
             return 0;
@@ -145,7 +145,7 @@ final class Allotments {
 
     /// Returns the sale's allotment if it is open, or else null.
     State.@Nullable Open open(SaleId saleId) {
-        var allotment = byEvent.get(saleId);
+        var allotment = bySale.get(saleId);
         return allotment != null && allotment.state() instanceof State.Open open ? open : null;
     }
 
@@ -169,7 +169,7 @@ final class Allotments {
     }
 
     private State.Open change(SaleId saleId, int by) {
-        var allotment = byEvent.get(saleId);
+        var allotment = bySale.get(saleId);
         var open = open(saleId);
         if (allotment == null || open == null) {
             throw new IllegalStateException("sale " + saleId + " is not open");
@@ -187,7 +187,7 @@ final class Allotments {
     private void remember(Allotment allotment) {
         byCommand.put(Key.of(allotment), allotment);
         if (!(allotment.state() instanceof State.Refused)) {
-            byEvent.put(allotment.saleId(), allotment);
+            bySale.put(allotment.saleId(), allotment);
         }
     }
 

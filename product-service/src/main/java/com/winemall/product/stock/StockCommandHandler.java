@@ -55,8 +55,8 @@ public class StockCommandHandler {
             var answer =
                     switch (command) {
                         case StockCommand ofOrder -> StockReplies.outgoing(batch.handle(ofOrder));
-                        case AllotmentCommand ofEvent ->
-                                StockReplies.outgoing(batch.handle(ofEvent));
+                        case AllotmentCommand ofSale ->
+                                StockReplies.outgoing(batch.handle(ofSale));
                         case ExtendHold extend -> StockReplies.outgoing(batch.handle(extend));
                     };
             log.atInfo()

@@ -8,7 +8,7 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The result of a customer's entry to a sale event.
+/// The result of a customer's entry to a sale.
 ///
 /// @param outcome as answered to the customer, such as ADMITTED or SOLD_OUT
 /// @param number position among the admitted customers, from 1

@@ -183,7 +183,7 @@ public sealed interface OrderEvent extends Message {
             @Nullable String message)
             implements OrderEvent {
 
-        /// Without words for the customer.
+        /// Creates a request without a message for the customer.
         public OrderCancelRequested(
                 OrderId orderId,
                 long version,

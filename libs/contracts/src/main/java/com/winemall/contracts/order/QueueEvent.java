@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An event of a customer's place in the queue of a sale event, or on the list of an allocation.
+/// An event of a customer's place in the queue of a release, or on the list of an allocation.
 ///
 /// `wine` is the title of the wine that an event is about. It is absent if that is not known, or if
 /// the event is about several wines.
@@ -32,9 +32,9 @@ public sealed interface QueueEvent extends Message {
         return customerId().toString();
     }
 
-    /// The merchant called off an event in which the customer took part or waited.
+    /// The merchant called off a sale in which the customer took part or waited.
     ///
-    /// @param ticket 0 for the whole event; if its other wines stay, the number of the wine, from 1
+    /// @param ticket 0 for the whole offer; if its other wines stay, the number of the wine, from 1
     /// @param message the merchant's words
     @WireName("SaleCalledOff")
     record SaleCalledOff(
@@ -61,7 +61,7 @@ public sealed interface QueueEvent extends Message {
             @Nullable LocalizedText wine)
             implements QueueEvent {}
 
-    /// The customer gets no units: the event closed, or fewer are left than the customer wanted.
+    /// The customer gets no units: the sale closed, or fewer are left than the customer wanted.
     @WireName("QueueClosed")
     record QueueClosed(
             SaleId saleId,

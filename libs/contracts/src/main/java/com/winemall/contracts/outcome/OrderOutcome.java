@@ -41,7 +41,7 @@ public sealed interface OrderOutcome extends Message {
     /// @param paymentDueAt end of the payment window
     /// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units; absent
     ///   if there is none
-    /// @param saleId the release or allocation that the order comes from; absent for the shelf
+    /// @param saleId the sale that the order comes from; absent for the shelf
     /// @param won true if the order was won in a ballot, and otherwise absent
     @WireName("OrderCompleted")
     record OrderCompleted(
@@ -116,7 +116,7 @@ public sealed interface OrderOutcome extends Message {
             shortages = List.copyOf(shortages);
         }
 
-        /// Without words for the customer.
+        /// Creates an outcome without a message for the customer.
         public OrderCanceled(
                 OrderId orderId,
                 long version,

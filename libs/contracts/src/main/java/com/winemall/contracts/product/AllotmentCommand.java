@@ -7,7 +7,7 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A command about the stock reserved for a sale event (its allotment).
+/// A command about the stock reserved for a sale (its allotment).
 public sealed interface AllotmentCommand extends ProductCommand {
 
     SaleId saleId();
@@ -17,8 +17,8 @@ public sealed interface AllotmentCommand extends ProductCommand {
         return saleId().toString();
     }
 
-    /// Set units aside for a planned sale event: those that there are now, and the missing ones as
-    /// they come in. Has no effect once the event has its allotment.
+    /// Set units aside for a planned sale: those that there are now, and the missing ones as
+    /// they come in. Has no effect once the sale has its allotment.
     ///
     /// @param version of the plan; a newer one replaces it, an older one has no effect
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
@@ -32,7 +32,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
-    /// Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has
+    /// Reserve all units of a sale, or none, beginning with those earmarked for it. If it has
     /// an allotment with fewer units, that one grows.
     ///
     /// @param quantity includes the units that `ReduceAllotment` has taken out, so it never falls
@@ -48,7 +48,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
-    /// The open sale event sells fewer units. The numbers are totals, so a repeated or late command
+    /// The open sale sells fewer units. The numbers are totals, so a repeated or late command
     /// has no effect. Units that orders have drawn are never taken.
     ///
     /// @param givenBack units that go back to the stock
@@ -73,9 +73,9 @@ public sealed interface AllotmentCommand extends ProductCommand {
     record PromiseAllotment(CommandId commandId, SaleId saleId, int quantity, Instant at)
             implements AllotmentCommand {}
 
-    /// The sale event is over: return its unsold units to the stock.
+    /// The sale is over: return its unsold units to the stock.
     ///
-    /// @param heir another sale event that gets them instead, if it is planned or open with this
+    /// @param heir another sale that gets them instead, if it is planned or open with this
     ///   product
     /// @param writtenOff as in `ReduceAllotment`, which this command may overtake; absent if there
     ///   are none

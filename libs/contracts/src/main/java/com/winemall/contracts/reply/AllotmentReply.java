@@ -6,7 +6,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
 
-/// The reply to a command about a sale event's allotment.
+/// The reply to a command about a sale's allotment.
 public sealed interface AllotmentReply extends OrderReply {
 
     SaleId saleId();
@@ -16,13 +16,13 @@ public sealed interface AllotmentReply extends OrderReply {
         return saleId().toString();
     }
 
-    /// So many units are set aside for the planned event. Sent again with the same command id when
+    /// So many units are set aside for the planned sale. Sent again with the same command id when
     /// it has more.
     @WireName("StockEarmarked")
     record StockEarmarked(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
-    /// The units are reserved for the sale event.
+    /// The units are reserved for the sale.
     ///
     /// @param quantity includes the units that `ReduceAllotment` has taken out
     /// @param price of one unit in minor units
@@ -46,8 +46,8 @@ public sealed interface AllotmentReply extends OrderReply {
     record AllotmentReduced(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
-    /// Units that were set aside for the planned event have been sold at the counter. This has the
-    /// id of the event's `EarmarkStock`.
+    /// Units that were set aside for the planned sale have been sold at the counter. This has the
+    /// id of the sale's `EarmarkStock`.
     ///
     /// @param wanted the quantity that the plan is to have from now on
     /// @param quantity the units that are still set aside
@@ -62,12 +62,12 @@ public sealed interface AllotmentReply extends OrderReply {
     record AllotmentTaken(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
-    /// There are fewer units in stock than the event requested.
+    /// There are fewer units in stock than the sale requested.
     @WireName("AllotmentRejected")
     record AllotmentRejected(CommandId commandId, SaleId saleId, int requested, int available)
             implements AllotmentReply {}
 
-    /// The units that the event did not sell are back in stock.
+    /// The units that the sale did not sell are back in stock.
     ///
     /// @param unitsOfHeir all that the heir has now, counted as in `StockAllotted`, if the command
     ///   named one

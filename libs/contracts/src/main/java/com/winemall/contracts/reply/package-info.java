@@ -1,4 +1,4 @@
-/// Replies to commands of the saga and of sale events.
+/// Replies to commands of the saga and of sales.
 @NullMarked
 package com.winemall.contracts.reply;
 

@@ -59,7 +59,7 @@ public sealed interface UserEvent extends Message {
     record CustomerLeft(CustomerId customerId, long version, Instant at, @Nullable Contact contact)
             implements UserEvent {
 
-        /// Without a contact.
+        /// Creates an event without a contact.
         public CustomerLeft(CustomerId customerId, long version, Instant at) {
             this(customerId, version, at, null);
         }
