@@ -90,11 +90,11 @@ final class ReservationReplies {
     }
 
     private static boolean isShort(Hold hold, CancelReason why, int available) {
-        return why == CancelReason.PRODUCT_NOT_FOUND
-                ? available == 0
-                // After an expired wait the line is always listed as a shortage, even if units
-                // arrived at that moment.
-                : why == CancelReason.WAIT_EXPIRED || available < hold.quantity();
+        if (why == CancelReason.PRODUCT_NOT_FOUND) {
+            return available == 0;
+        }
+        // After an expired wait the line is listed even if units arrived at that moment.
+        return why == CancelReason.WAIT_EXPIRED || available < hold.quantity();
     }
 
     private static Shortage shortage(Hold hold, int available) {

@@ -80,7 +80,7 @@ final class Restoration {
     }
 
     private void compare(Hold hold, State.Committed before, ReducedLine line) {
-        int surplus = hold.quantity() - before.givenBack() - before.writtenOff() - line.quantity();
+        int surplus = hold.paidUnits() - line.quantity();
         if (surplus > 0) {
             var id = new CommandId(command.orderId() + "/repair/" + line.quantity());
             returns.reduce(new ReduceStock(id, command.orderId(), 0, List.of(line)));
@@ -136,10 +136,9 @@ final class Restoration {
         if (hold.state() instanceof State.Held) {
             holds.put(hold.to(new State.Released()));
             returns.giveBack(hold, hold.quantity());
-        } else if (hold.state() instanceof State.Committed(_, int givenBack, int writtenOff)
-                && hold.quantity() > givenBack + writtenOff) {
-            int units = hold.quantity() - givenBack - writtenOff;
-            holds.put(hold.to(new State.Returned(writtenOff)));
+        } else if (hold.paidUnits() > 0) {
+            int units = hold.paidUnits();
+            holds.put(hold.to(new State.Returned(hold.writtenOff())));
             stock.takeBack(units);
             movements.add(Movement.of(hold, Movement.Kind.RETURNED, units));
             returns.giveBack(hold, units);

@@ -56,7 +56,7 @@ class StockChanges {
     }
 
     void store(StockBatch batch) {
-        stocks.store(batch, batch.now());
+        stocks.store(batch);
         outbox.add(
                 Stream.concat(
                                 batch.announcements().stream().map(StockReplies::outgoing),

@@ -27,10 +27,9 @@ final class StockReplies {
         var id = reply.commandId() + "/" + reply.getClass().getSimpleName();
         if (reply instanceof EarmarkTaken taken) {
             id += "/" + taken.quantity();
+        } else if (reply instanceof StockEarmarked earmarked) {
+            id += "/" + earmarked.quantity();
         }
-        return Outgoing.to(
-                Topics.ORDER_REPLIES,
-                reply instanceof StockEarmarked it ? id + "/" + it.quantity() : id,
-                reply);
+        return Outgoing.to(Topics.ORDER_REPLIES, id, reply);
     }
 }

@@ -24,7 +24,7 @@ public interface Stocks {
     /// The caller must have locked its stock.
     StockBatch loadAllClaims(ProductId productId, Instant now);
 
-    void store(StockBatch batch, Instant now);
+    void store(StockBatch batch);
 
     boolean isInLedger(ProductId productId, Movement.Kind kind, String reference);
 

@@ -64,7 +64,7 @@ record SagaView(
                 stuckReason,
                 saga.cancelReason(),
                 cancellation == null ? null : cancellation.couponProblem(),
-                cancellation == null || cancellation.shortages() == null
+                cancellation == null
                         ? null
                         : cancellation.shortages().stream().map(ShortageView::of).toList(),
                 saga.paused(),

@@ -122,7 +122,8 @@ class JdbcStocks implements Stocks {
     }
 
     @Override
-    public void store(StockBatch batch, Instant now) {
+    public void store(StockBatch batch) {
+        var now = batch.now();
         holds.store(batch.changedHolds(), now);
         storeStocks(batch.changedStocks());
         batch.changedStocks().stream().filter(Stock::isDeficitChanged).forEach(this::storeDeficit);
