@@ -283,7 +283,7 @@ create table stock (
     -- Whether the product is published and for sale. If not, new orders get no units.
     for_sale   boolean not null default true,
     on_sale_at timestamptz, -- when the wine was last put on sale; null if it has never been off sale
-    had_earmark boolean not null default false, -- the page of that sale still shows the wine
+    had_earmark boolean not null default false, -- a sale was planned, and its page still shows the wine
     version    bigint  not null default 0, -- of the product's last event in product.events
     -- Units that paid orders lack, because they were sold at the counter. See Deficit.
     missing          integer not null default 0,
@@ -295,14 +295,14 @@ create table stock (
     constraint stock_open_units_not_negative check (open_units >= 0)
 );
 
--- What one order has done to one product's stock. Rows are never deleted: an ended one is the
--- tombstone that refuses a late reservation, and all of them together are the history of `held`.
--- There is no reference to product, for an order may ask for one that does not exist.
+-- One order's units of one product. Rows are never deleted, because an ended hold is the
+-- tombstone that refuses a late reservation.
+-- There is no reference to product, because an order may ask for one that does not exist.
 create table stock_hold (
     order_id           uuid        not null,
     product_id         uuid        not null,
-    customer_id        uuid,       -- unknown when the release came first
-    sale_id           uuid,       -- the sale from whose allotment the units were drawn
+    customer_id        uuid,       -- null if ReleaseStock arrived before ReserveStock
+    sale_id            uuid,       -- the sale from whose allotment the units were drawn
     command_id         text        not null,
     quantity           integer     not null,
     state              text        not null,
@@ -311,7 +311,7 @@ create table stock_hold (
     expires_at         timestamptz,
     queue_seq          bigint,     -- the place in the queue
     wait_until         timestamptz,
-    hold_when_served   bigint,     -- milliseconds the units are held once it is its turn
+    hold_when_served   bigint,     -- in milliseconds, from when the queue serves the order
     announced_position integer,
     reason             text,       -- of a refusal
     available          integer,    -- at the time of a refusal
@@ -378,12 +378,12 @@ create index stock_hold_sold on stock_hold (product_id) where state in ('COMMITT
 -- deleted, so that a repeated command gets its earlier answer.
 create table stock_allotment (
     sale_id    uuid        not null,
-    command_id  text        not null, -- what asked for it; for FORGONE, what gave it back
+    command_id  text        not null, -- of AllotStock; for FORGONE, of ReturnAllotment
     state       text        not null,
-    product_id  uuid,                 -- of OPEN and RETURNED, as price and rest
-    quantity    integer,              -- asked for; unknown of FORGONE
+    product_id  uuid,                 -- only for OPEN and RETURNED, like price and rest
+    quantity    integer,              -- allotted or refused units; null for FORGONE
     price       bigint,
-    rest        integer,              -- what no order has drawn; of RETURNED, what went back
+    rest        integer,              -- units that no order has drawn; for RETURNED, those that went back
     available   integer,              -- at the time of a refusal
     -- Units that an open sale has given up: back in the stock, or written off. quantity is without them.
     given_back  integer     not null default 0,
@@ -452,8 +452,7 @@ create unique index stock_report_one_count on stock_report (product_id) where ki
 
 -- Module replenishment
 
--- What the factory was asked for. Of one product there is at most one request under way, whatever
--- the demand.
+-- The requests to the factory. A product has at most one that is OPEN or ORDERED.
 create table replenishment (
     id         uuid        primary key,
     product_id uuid        not null references product (id),
@@ -477,7 +476,7 @@ create unique index replenishment_one_under_way on replenishment (product_id)
 create index replenishment_due on replenishment (next_attempt_at) where status = 'OPEN';
 create index replenishment_product on replenishment (product_id, id);
 
--- What the factory brought, once for each name it gave a delivery.
+-- The factory's deliveries. The id is the factory's own, so a repeated notice is counted once.
 create table factory_delivery (
     id               text        primary key,
     product_id       uuid        not null references product (id),
@@ -491,11 +490,11 @@ create index factory_delivery_replenishment on factory_delivery (replenishment_i
 
 -- Module advertisement
 
--- Advertised products whose ad manager was told to stop, and not yet to go on.
+-- The products whose advertisement is suspended because they have run out.
 create table ad_suspension (
     product_id   uuid        primary key references product (id),
     suspended_at timestamptz not null,
-    back_since   timestamptz -- since when it can be had again without a break; absent while it cannot
+    back_since   timestamptz -- since when the product has stayed available; null while it is sold out
 );
 
 create index ad_suspension_back_since on ad_suspension (back_since);
