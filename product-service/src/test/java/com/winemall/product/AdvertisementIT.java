@@ -3,24 +3,21 @@ package com.winemall.product;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
 import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.contracts.product.StockCommand.ReleaseStock;
-import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
+import com.winemall.product.stock.Asked;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -39,7 +36,6 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @Tag("slow")
 class AdvertisementIT {
 
-    private static final Duration HOLD = Duration.ofMinutes(6);
     private static final String AD_MANAGER = "ads@winemall.test";
 
     private final RestTestClient http;
@@ -167,27 +163,13 @@ class AdvertisementIT {
 
     private OrderId take(ProductId wine, int units) {
         var order = new OrderId(UUID.randomUUID());
-        commands.send(
-                new ReserveStock(
-                        new CommandId(order + "/reserve"),
-                        order,
-                        new CustomerId(UUID.randomUUID()),
-                        List.of(new OrderLine(wine, units)),
-                        WhenOutOfStock.CANCEL,
-                        null,
-                        HOLD,
-                        HOLD,
-                        Instant.now().plus(HOLD)));
+        commands.send(Asked.reserve(order, null, new OrderLine(wine, units)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
         return order;
     }
 
     private void release(OrderId order, ProductId wine, int units) {
-        commands.send(
-                new ReleaseStock(
-                        new CommandId(order + "/release"),
-                        order,
-                        List.of(new OrderLine(wine, units))));
+        commands.send(Asked.release(order, new OrderLine(wine, units)));
         replies.await(reply -> reply instanceof StockReleased it && it.orderId().equals(order));
     }
 

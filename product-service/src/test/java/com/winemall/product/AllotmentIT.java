@@ -86,15 +86,7 @@ class AllotmentIT {
         replies.close();
         answers.close();
         news.close();
-        http.get()
-                .uri("/audit/checks")
-                .header("Authorization", "Bearer " + admin)
-                .exchange()
-                .expectStatus()
-                .isOk()
-                .expectBody()
-                .jsonPath("$[?(@.holds == false)]")
-                .isEmpty();
+        wines.assertInvariantsHold();
     }
 
     @Test

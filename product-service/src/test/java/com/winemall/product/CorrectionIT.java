@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
@@ -20,16 +18,15 @@ import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
-import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
+import com.winemall.product.stock.Asked;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -50,8 +47,6 @@ import tools.jackson.databind.JsonNode;
 @ServiceTest
 @Tag("slow")
 class CorrectionIT {
-
-    private static final Duration HOLD = Duration.ofMinutes(6);
 
     private final RestTestClient http;
     private final Wines wines;
@@ -318,11 +313,7 @@ class CorrectionIT {
     }
 
     private void commit(OrderId order, ProductId wine, int quantity) {
-        commands.send(
-                new CommitStock(
-                        new CommandId(order + "/commit"),
-                        order,
-                        List.of(new OrderLine(wine, quantity))));
+        commands.send(Asked.commit(order, new OrderLine(wine, quantity)));
         replies.await(it -> it instanceof StockCommitted && it.orderId().equals(order));
     }
 
@@ -334,17 +325,7 @@ class CorrectionIT {
 
     private ReserveStock reserve(ProductId wine, int quantity) {
         var order = new OrderId(UUID.randomUUID());
-        var command =
-                new ReserveStock(
-                        new CommandId(order + "/reserve"),
-                        order,
-                        new CustomerId(UUID.randomUUID()),
-                        List.of(new OrderLine(wine, quantity)),
-                        WhenOutOfStock.CANCEL,
-                        null,
-                        HOLD,
-                        HOLD,
-                        Instant.now().plus(Duration.ofDays(1)));
+        var command = Asked.reserve(order, null, new OrderLine(wine, quantity));
         commands.send(command);
         return command;
     }

@@ -73,7 +73,7 @@ class CounterSaleIT {
 
     @AfterEach
     void all_invariants_hold() {
-        get("/audit/checks").jsonPath("$[?(@.holds == false)]").isEmpty();
+        wines.assertInvariantsHold();
     }
 
     @Test

@@ -50,15 +50,7 @@ class DeletionIT {
 
     @AfterEach
     void all_invariants_hold() {
-        http.get()
-                .uri("/audit/checks")
-                .header("Authorization", "Bearer " + admin)
-                .exchange()
-                .expectStatus()
-                .isOk()
-                .expectBody()
-                .jsonPath("$[?(@.holds == false)]")
-                .isEmpty();
+        wines.assertInvariantsHold();
     }
 
     @Test

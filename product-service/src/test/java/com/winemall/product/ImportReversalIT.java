@@ -60,15 +60,7 @@ class ImportReversalIT {
 
     @AfterEach
     void all_invariants_hold() {
-        http.get()
-                .uri("/audit/checks")
-                .header("Authorization", "Bearer " + admin)
-                .exchange()
-                .expectStatus()
-                .isOk()
-                .expectBody()
-                .jsonPath("$[?(@.holds == false)]")
-                .isEmpty();
+        wines.assertInvariantsHold();
     }
 
     @Test

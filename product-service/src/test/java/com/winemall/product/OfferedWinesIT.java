@@ -30,28 +30,19 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @ServiceTest
 class OfferedWinesIT {
 
-    private final RestTestClient http;
     private final Wines wines;
     private final StockCommandHandler handler;
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
 
     OfferedWinesIT(StockCommandHandler handler, @LocalServerPort int port) {
         this.handler = handler;
-        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+        var http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.wines = new Wines(http, admin);
     }
 
     @AfterEach
     void all_invariants_hold() {
-        http.get()
-                .uri("/audit/checks")
-                .header("Authorization", "Bearer " + admin)
-                .exchange()
-                .expectStatus()
-                .isOk()
-                .expectBody()
-                .jsonPath("$[?(@.holds == false)]")
-                .isEmpty();
+        wines.assertInvariantsHold();
     }
 
     @Test

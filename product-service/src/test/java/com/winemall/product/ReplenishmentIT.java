@@ -4,14 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
@@ -21,6 +19,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockAwaited;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
+import com.winemall.product.stock.Asked;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -52,7 +51,6 @@ import tools.jackson.databind.json.JsonMapper;
 class ReplenishmentIT {
 
     private static final byte[] SECRET = "a secret that is long enough for a test".getBytes(UTF_8);
-    private static final Duration HOLD = Duration.ofMinutes(6);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final FactoryServer factory;
@@ -85,15 +83,7 @@ class ReplenishmentIT {
         replies.close();
         events.close();
         work.close();
-        http.get()
-                .uri("/audit/checks")
-                .header("Authorization", "Bearer " + admin)
-                .exchange()
-                .expectStatus()
-                .isOk()
-                .expectBody()
-                .jsonPath("$[?(@.holds == false)]")
-                .isEmpty();
+        wines.assertInvariantsHold();
     }
 
     // Opening requests.
@@ -628,25 +618,12 @@ class ReplenishmentIT {
     }
 
     private static ReserveStock reserve(OrderId order, ProductId wine, int units) {
-        return reserve(order, wine, units, WhenOutOfStock.CANCEL);
+        return Asked.reserve(order, null, new OrderLine(wine, units));
     }
 
     private static ReserveStock reserveOrQueue(OrderId order, ProductId wine, int units) {
-        return reserve(order, wine, units, WhenOutOfStock.RESERVE);
-    }
-
-    private static ReserveStock reserve(
-            OrderId order, ProductId wine, int units, WhenOutOfStock whenOutOfStock) {
-        return new ReserveStock(
-                new CommandId(order + "/reserve"),
-                order,
-                new CustomerId(UUID.randomUUID()),
-                List.of(new OrderLine(wine, units)),
-                whenOutOfStock,
-                null,
-                HOLD,
-                HOLD,
-                Instant.now().plus(Duration.ofDays(1)));
+        var until = Instant.now().plus(Duration.ofDays(1));
+        return Asked.reserveOrQueue(order, null, until, new OrderLine(wine, units));
     }
 
     private static OrderId anOrder() {

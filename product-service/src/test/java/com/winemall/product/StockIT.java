@@ -9,7 +9,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
@@ -24,6 +23,7 @@ import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
+import com.winemall.product.stock.Asked;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -64,15 +64,7 @@ class StockIT {
         commands.close();
         replies.close();
         events.close();
-        http.get()
-                .uri("/audit/checks")
-                .header("Authorization", "Bearer " + admin)
-                .exchange()
-                .expectStatus()
-                .isOk()
-                .expectBody()
-                .jsonPath("$[?(@.holds == false)]")
-                .isEmpty();
+        wines.assertInvariantsHold();
     }
 
     @Test
@@ -150,7 +142,7 @@ class StockIT {
     }
 
     @Test
-    void a_crowd_gets_all_units_once_with_few_updates_of_the_stock_row() {
+    void a_crowd_gets_each_unit_once() {
         var wine = wines.add(100);
         var orders = IntStream.range(0, 300).mapToObj(_ -> anOrder()).toList();
 
@@ -311,7 +303,7 @@ class StockIT {
     }
 
     @Test
-    void unchanged_stock_is_not_written() {
+    void a_reservation_that_leaves_units_for_sale_makes_no_event() {
         var wine = wines.add(10);
         var order = anOrder();
 
@@ -463,29 +455,11 @@ class StockIT {
     }
 
     private static ReserveStock reserve(OrderId order, Duration hold, OrderLine... lines) {
-        return new ReserveStock(
-                id(order, "reserve"),
-                order,
-                new CustomerId(UUID.randomUUID()),
-                List.of(lines),
-                WhenOutOfStock.CANCEL,
-                null,
-                hold,
-                hold,
-                Instant.now().plus(Duration.ofDays(1)));
+        return Asked.reserve(order, null, hold, lines);
     }
 
     private static ReserveStock reserveOrQueue(OrderId order, OrderLine line) {
-        return new ReserveStock(
-                id(order, "reserve"),
-                order,
-                new CustomerId(UUID.randomUUID()),
-                List.of(line),
-                WhenOutOfStock.RESERVE,
-                null,
-                HOLD,
-                HOLD,
-                Instant.now().plus(Duration.ofDays(1)));
+        return Asked.reserveOrQueue(order, null, Instant.now().plus(Duration.ofDays(1)), line);
     }
 
     private static boolean isOf(ProductId wine, ProductEvent event) {

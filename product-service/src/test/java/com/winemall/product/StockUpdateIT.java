@@ -9,23 +9,20 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.product.ProductCommand;
-import com.winemall.contracts.product.StockCommand.CommitStock;
-import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
+import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +42,6 @@ import tools.jackson.databind.JsonNode;
 @ServiceTest
 @Tag("slow")
 class StockUpdateIT {
-
-    private static final Duration HOLD = Duration.ofMinutes(6);
 
     private final CustomerId customer = new CustomerId(UUID.randomUUID());
     private final String till = TestTokens.staff(customer, "CELLAR");
@@ -275,28 +270,14 @@ class StockUpdateIT {
 
     private OrderId reserved(int units) {
         var order = new OrderId(UUID.randomUUID());
-        commands.send(
-                new ReserveStock(
-                        new CommandId(order + "/reserve"),
-                        order,
-                        customer,
-                        List.of(new OrderLine(wine, units)),
-                        WhenOutOfStock.CANCEL,
-                        null,
-                        HOLD,
-                        HOLD,
-                        Instant.now().plus(HOLD)));
+        commands.send(Asked.reserve(order, null, new OrderLine(wine, units)));
         replies.await(it -> it instanceof StockReserved && it.orderId().equals(order));
         return order;
     }
 
     private OrderId paid(int units) {
         var order = reserved(units);
-        commands.send(
-                new CommitStock(
-                        new CommandId(order + "/commit"),
-                        order,
-                        List.of(new OrderLine(wine, units))));
+        commands.send(Asked.commit(order, new OrderLine(wine, units)));
         replies.await(it -> it instanceof StockCommitted && it.orderId().equals(order));
         return order;
     }

@@ -140,6 +140,18 @@ final class Wines {
                 .getResponseBody();
     }
 
+    void assertInvariantsHold() {
+        http.get()
+                .uri("/audit/checks")
+                .header("Authorization", "Bearer " + admin)
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .expectBody()
+                .jsonPath("$[?(@.holds == false)]")
+                .isEmpty();
+    }
+
     record Added(ProductId id) {}
 
     record Stock(
