@@ -4,8 +4,6 @@ winemall:
     retry-delays: [200ms, 400ms]
     rest-after-failure: 1m
     deliveries.secret: whsec_YSBzZWNyZXQgdGhhdCBpcyBsb25nIGVub3VnaCBmb3IgYSB0ZXN0
-  advertisement:
-    back-for-good: 700ms
 
 # Tests share it, and some are about a factory that fails.
 resilience4j.circuitbreaker.instances.factory.minimum-number-of-calls: 1000

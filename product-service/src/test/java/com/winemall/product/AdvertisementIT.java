@@ -21,7 +21,6 @@ import com.winemall.product.stock.Asked;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +37,15 @@ class AdvertisementIT {
 
     private static final String AD_MANAGER = "ads@winemall.test";
 
+    private final JdbcClient jdbc;
     private final RestTestClient http;
     private final Wines wines;
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
     private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
     private final TestTopic<ProductEvent> events = TestTopic.open(Topics.PRODUCT_EVENTS);
 
-    AdvertisementIT(@LocalServerPort int port) {
+    AdvertisementIT(JdbcClient jdbc, @LocalServerPort int port) {
+        this.jdbc = jdbc;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.wines = new Wines(http, TestTokens.admin(new CustomerId(UUID.randomUUID())));
     }
@@ -75,6 +76,7 @@ class AdvertisementIT {
         assertThat(isAdvertised(wine)).isFalse();
         release(order, wine, 2);
         assertThat(isAdvertised(wine)).as("it may be gone again in a moment").isFalse();
+        tenMinutesPass(wine);
         events.await(event -> isAbout(wine, event, AdResumptionRequested.class));
         assertThat(isAdvertised(wine)).isTrue();
 
@@ -97,16 +99,18 @@ class AdvertisementIT {
             release(take(wine, 1), wine, 1);
         }
         var last = take(wine, 1);
-        events.await(event -> isAbout(wine, event, AdSuspensionRequested.class));
-
-        await().during(Duration.ofSeconds(1)).until(() -> !isAdvertised(wine));
-        assertThat(told(wine)).filteredOn(type -> type == AdSuspensionRequested.class).hasSize(1);
-        assertThat(told(wine)).doesNotContain(AdResumptionRequested.class);
-
+        assertThat(tenMinutesPass(wine)).as("time counts only while it is available").isFalse();
         release(last, wine, 1);
+        events.await(6, event -> isAbout(wine, event, StockReplenished.class));
+
+        assertThat(isAdvertised(wine)).isFalse();
+        assertThat(told(wine))
+                .containsOnlyOnce(AdSuspensionRequested.class)
+                .doesNotContain(AdResumptionRequested.class);
+
+        tenMinutesPass(wine);
         await().until(() -> isAdvertised(wine));
         take(wine, 1);
-        await().until(() -> !isAdvertised(wine));
         events.await(2, event -> isAbout(wine, event, AdSuspensionRequested.class));
     }
 
@@ -124,6 +128,7 @@ class AdvertisementIT {
             assertThat(isAdvertised(wine)).isFalse();
         }
         wines.receive(later, 1, "back").expectStatus().isOk();
+        tenMinutesPass(later);
         events.await(event -> isAbout(later, event, AdResumptionRequested.class));
         assertThat(told(later))
                 .containsExactly(
@@ -136,10 +141,10 @@ class AdvertisementIT {
     void no_mail_to_the_ad_manager_about_a_wine_that_is_not_advertised() {
         var wine = wines.add(Map.of("initialStock", 1, "adManagerEmail", AD_MANAGER));
 
-        take(wine, 1);
+        release(take(wine, 1), wine, 1);
 
-        events.await(event -> isAbout(wine, event, StockDepleted.class));
-        assertThat(told(wine)).containsExactly(StockDepleted.class);
+        events.await(event -> isAbout(wine, event, StockReplenished.class));
+        assertThat(told(wine)).containsExactly(StockDepleted.class, StockReplenished.class);
     }
 
     @Test
@@ -150,10 +155,35 @@ class AdvertisementIT {
         wines.change(wine, Map.of("advertised", false)).expectStatus().isOk();
 
         release(order, wine, 1);
+        tenMinutesPass(wine);
+        await().until(() -> !isSuspended(wine));
 
-        await().during(Duration.ofSeconds(2))
-                .until(() ->
-                        !told(wine).contains(AdResumptionRequested.class) && !isAdvertised(wine));
+        // The events of a wine keep their order, so a message would come before this one.
+        take(wine, 1);
+        events.await(2, event -> isAbout(wine, event, StockDepleted.class));
+        assertThat(told(wine)).doesNotContain(AdResumptionRequested.class);
+        assertThat(isAdvertised(wine)).isFalse();
+    }
+
+    /// Makes it ten minutes longer that a suspended wine has been available.
+    ///
+    /// @return false if the wine does not count as available
+    private boolean tenMinutesPass(ProductId wine) {
+        return jdbc.sql(
+                                """
+                                update ad_suspension set back_since = back_since - interval '10 minutes'
+                                where product_id = ? and back_since is not null
+                                """)
+                        .param(wine.value())
+                        .update()
+                == 1;
+    }
+
+    private boolean isSuspended(ProductId wine) {
+        return jdbc.sql("select exists (select from ad_suspension where product_id = ?)")
+                .param(wine.value())
+                .query(Boolean.class)
+                .single();
     }
 
     private ProductId advertised(int units) {

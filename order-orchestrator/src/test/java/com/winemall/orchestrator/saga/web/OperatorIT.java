@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,13 +70,15 @@ class OperatorIT {
     private static final String DURATIONS = "(; median \\d+ ms, 99 % within \\d+ ms)?";
     private static final String NO_CONSUMER = "; its consumer is not running, \\d+ commands unread";
 
+    private final JdbcClient jdbc;
     private final TestClock clock;
     private final RestTestClient http;
     private final OtherServices mall;
     private final CustomerId operator = someone();
     private final String admin = TestTokens.admin(operator);
 
-    OperatorIT(TestClock clock, @LocalServerPort int port) {
+    OperatorIT(JdbcClient jdbc, TestClock clock, @LocalServerPort int port) {
+        this.jdbc = jdbc;
         this.clock = clock;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.mall = new OtherServices(clock);
@@ -172,10 +175,13 @@ class OperatorIT {
         assertThat(summary.get("minutes")).hasSize(60);
         assertThat(inAll(summary, "/minutes", "outOfStock"))
                 .isEqualTo(inAll(before, "/minutes", "outOfStock") + 1);
-        // The number of open sagas is reused for a while.
-        await().untilAsserted(() ->
-                assertThat(inAll(summary(), "/open", "sagas"))
-                        .isEqualTo(inAll(before, "/open", "sagas") + 1));
+        // The number of open sagas is reused for a while, so an earlier answer may be outdated.
+        long open =
+                jdbc.sql("select count(*) from saga where ended_at is null")
+                        .query(Long.class)
+                        .single();
+        assertThat(open).isPositive();
+        await().untilAsserted(() -> assertThat(inAll(summary(), "/open", "sagas")).isEqualTo(open));
     }
 
     private static long inAll(JsonNode summary, String list, String field) {
@@ -261,21 +267,21 @@ class OperatorIT {
 
         clock.advance(REPLY_TIMEOUT);
         mall.awaitCommands(2, order, ReserveStock.class);
-        assertThat(saga(order).get("stuckReason").asString())
-                .matches(
-                        "no reply from product-service to check-stock for 5 s; sent 2 times"
-                                + DURATIONS
-                                + NO_CONSUMER);
+        awaitStuckReason(
+                order,
+                "no reply from product-service to check-stock for 5 s; sent 2 times"
+                        + DURATIONS
+                        + NO_CONSUMER);
         for (int attempt = 3; attempt <= 5; attempt++) {
             clock.advance(Duration.ofMinutes(1));
             mall.awaitCommands(attempt, order, ReserveStock.class);
         }
-        assertThat(saga(order).get("stuckReason").asString())
-                .matches(
-                        "no reply from product-service to check-stock for 185 s; sent 5 times"
-                                + DURATIONS
-                                + NO_CONSUMER
-                                + "; needs an operator");
+        awaitStuckReason(
+                order,
+                "no reply from product-service to check-stock for 185 s; sent 5 times"
+                        + DURATIONS
+                        + NO_CONSUMER
+                        + "; needs an operator");
         assertThat(found("stuck=true&q=" + order.orderId())).containsExactly(id(order));
 
         mall.publish(mall.cancelRequest(order));
@@ -315,11 +321,11 @@ class OperatorIT {
 
         clock.advance(Duration.ofMinutes(11).plusSeconds(1));
 
-        assertThat(saga(order).get("stuckReason").asString())
-                .matches(
-                        "no reply from product-service to check-stock for 661 s"
-                                + NO_CONSUMER
-                                + "; needs an operator");
+        awaitStuckReason(
+                order,
+                "no reply from product-service to check-stock for 661 s"
+                        + NO_CONSUMER
+                        + "; needs an operator");
         assertThat(found("stuck=true&q=" + order.orderId())).containsExactly(id(order));
     }
 
@@ -330,11 +336,11 @@ class OperatorIT {
         clock.advance(REPLY_TIMEOUT);
         mall.awaitCommands(2, order, CommitStock.class);
 
-        assertThat(saga(order).get("stuckReason").asString())
-                .matches(
-                        "no reply from product-service to commit-stock for 5 s; sent 2 times"
-                                + DURATIONS
-                                + NO_CONSUMER);
+        awaitStuckReason(
+                order,
+                "no reply from product-service to commit-stock for 5 s; sent 2 times"
+                        + DURATIONS
+                        + NO_CONSUMER);
         assertThat(found("stuck=true&q=" + order.orderId())).containsExactly(id(order));
     }
 
@@ -359,11 +365,11 @@ class OperatorIT {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
         clock.advance(REPLY_TIMEOUT);
         mall.awaitCommands(2, order, RedeemCoupon.class);
-        assertThat(saga(order).get("stuckReason").asString())
-                .matches(
-                        "no reply from coupon-service to apply-coupon for 5 s; sent 2 times"
-                                + DURATIONS
-                                + NO_CONSUMER);
+        awaitStuckReason(
+                order,
+                "no reply from coupon-service to apply-coupon for 5 s; sent 2 times"
+                        + DURATIONS
+                        + NO_CONSUMER);
 
         move(order, "cancel", "{\"reason\":\"customer called\"}").expectStatus().isAccepted();
         mall.awaitCommand(order, ReleaseStock.class);
@@ -658,6 +664,12 @@ class OperatorIT {
 
     private OrderPlaced orderOf(CustomerId customer) {
         return mall.orderOf(customer, null, WhenOutOfStock.CANCEL);
+    }
+
+    /// The reason lacks the unread commands if Kafka is slow to count them, so it is read again.
+    private void awaitStuckReason(OrderPlaced order, String pattern) {
+        await().untilAsserted(() ->
+                assertThat(saga(order).get("stuckReason").asString()).matches(pattern));
     }
 
     private void is(Call call, String token, int status, String code) {

@@ -672,6 +672,8 @@ class TimelineIT {
 
     @Test
     void a_request_that_is_faster_than_the_first_event_waits_for_the_saga() {
+        // The request waits only three seconds, so the consumer must have its partitions by then.
+        mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var order = mall.anOrder();
         var asked =
                 CompletableFuture.supplyAsync(
