@@ -22,9 +22,11 @@ import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -186,13 +188,15 @@ public final class OtherServices implements AutoCloseable {
         send(events, UUID.randomUUID().toString(), event, clock.instant());
     }
 
-    /// Sends any record to `order.events`.
-    public void publishRaw(String key, byte[] value, Map<String, String> headers) {
-        events.sendRaw(key, value, headers);
-    }
-
     public PaymentAuthorized authorized(OrderPlaced order) {
         return new PaymentAuthorized(order.orderId(), 3, clock.instant());
+    }
+
+    public OrderPaid paid(OrderPlaced order) {
+        var purchase =
+                new Purchase(pricedLines(), 5_000, null, null, null, false, null, null, null, 7, null);
+        return new OrderPaid(
+                order.orderId(), 4, order.customerId(), 2, 55_000, clock.instant(), purchase);
     }
 
     public PaymentTimedOut timedOut(OrderPlaced order) {
@@ -217,11 +221,6 @@ public final class OtherServices implements AutoCloseable {
 
     public void reply(String id, SagaReply reply) {
         send(replies, id, reply, clock.instant());
-    }
-
-    /// Sends any record to `orchestrator.replies`.
-    public void replyRaw(String key, byte[] value, Map<String, String> headers) {
-        replies.sendRaw(key, value, headers);
     }
 
     public StockReserved reserved(OrderPlaced order) {

@@ -1,5 +1,9 @@
 package com.winemall.orchestrator.saga;
 
+import static com.winemall.orchestrator.OtherServices.committed;
+import static com.winemall.orchestrator.OtherServices.couponReturned;
+import static com.winemall.orchestrator.OtherServices.redeemed;
+import static com.winemall.orchestrator.OtherServices.released;
 import static com.winemall.orchestrator.saga.SagaFixtures.NOON;
 import static com.winemall.orchestrator.saga.SagaFixtures.PAYMENT_WINDOW;
 import static com.winemall.orchestrator.saga.SagaFixtures.TIMES;
@@ -46,12 +50,9 @@ import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
-import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
-import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockAwaited;
-import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
@@ -1177,25 +1178,8 @@ class DeciderTest {
                 order.waitUntil());
     }
 
-    private static StockReleased released(OrderPlaced order) {
-        return new StockReleased(command(order, "check-stock", "compensate"), order.orderId());
-    }
-
-    private static StockCommitted committed(OrderPlaced order) {
-        return new StockCommitted(command(order, "commit-stock", "forward"), order.orderId());
-    }
-
-    private static CouponRedeemed redeemed(OrderPlaced order, long discount) {
-        return new CouponRedeemed(
-                command(order, "apply-coupon", "forward"), order.orderId(), discount, null);
-    }
-
     private static CouponChecked checked(OrderPlaced order) {
         return new CouponChecked(command(order, "check-coupon", "forward"), order.orderId());
-    }
-
-    private static CouponReturned couponReturned(OrderPlaced order) {
-        return new CouponReturned(command(order, "apply-coupon", "compensate"), order.orderId());
     }
 
     private static PaymentAuthorized authorized(OrderPlaced order) {

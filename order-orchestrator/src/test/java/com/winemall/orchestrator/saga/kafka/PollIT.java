@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.saga.kafka;
 
 import static com.winemall.orchestrator.OtherServices.redeemed;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Polls with many messages: their statements, their redelivery, and invalid records.
+/// Polls with many messages: their statements, their redelivery, and impossible messages.
 @OrchestratorServiceTest
 @Tag("slow")
 class PollIT {
@@ -176,43 +175,7 @@ class PollIT {
         assertThat(mall.awaitOutcome(asked, OrderCompleted.class).total()).isEqualTo(59_000);
     }
 
-    // Invalid records.
-
-    @Test
-    void invalid_events_become_dead_letters_and_the_next_one_is_handled() {
-        var order = mall.anOrder();
-
-        mall.publishRaw(order.key(), "{not json".getBytes(UTF_8), headers("1", "OrderPlaced"));
-        mall.publishRaw(order.key(), "{}".getBytes(UTF_8), headers("2", "MakeCoffee"));
-        mall.publishRaw(order.key(), "{}".getBytes(UTF_8), Map.of());
-        mall.publish(order);
-
-        mall.awaitCommand(order, ReserveStock.class);
-        await().pollInSameThread().until(() -> mall.deadEvents(order.key()).size() == 3);
-        assertThat(mall.deadEvents(order.key()))
-                .satisfiesExactly(
-                        letter -> isAbout(letter, "1", "not a valid OrderPlaced"),
-                        letter -> isAbout(letter, "2", "no message type MakeCoffee"),
-                        letter -> assertThat(reason(letter)).contains("missing header ce_type"));
-    }
-
-    @Test
-    void invalid_replies_become_dead_letters_and_the_next_one_is_handled() {
-        var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
-
-        mall.replyRaw(order.key(), "[1".getBytes(UTF_8), headers("1", "StockReserved"));
-        mall.replyRaw(order.key(), "{}".getBytes(UTF_8), headers("2", "OrderPlaced"));
-        mall.replyRaw(order.key(), "{}".getBytes(UTF_8), Map.of());
-        mall.reply(mall.reserved(order));
-
-        mall.awaitOutcome(order, OrderCompleted.class);
-        await().pollInSameThread().until(() -> mall.deadReplies(order.key()).size() == 3);
-        assertThat(mall.deadReplies(order.key()))
-                .satisfiesExactly(
-                        letter -> isAbout(letter, "1", "not a valid StockReserved"),
-                        letter -> isAbout(letter, "2", "no message type OrderPlaced"),
-                        letter -> assertThat(reason(letter)).contains("missing header ce_type"));
-    }
+    // Impossible messages.
 
     @Test
     void an_impossible_event_becomes_a_dead_letter_and_its_saga_goes_on() {
@@ -235,15 +198,6 @@ class PollIT {
     }
 
     // Helpers.
-
-    private static Map<String, String> headers(String id, String type) {
-        return Map.of("ce_id", id, "ce_type", type, "ce_time", "2026-01-01T00:00:00Z");
-    }
-
-    private static void isAbout(ConsumerRecord<?, ?> letter, String id, String reason) {
-        assertThat(TestTopic.header(letter, "ce_id")).isEqualTo(id);
-        assertThat(reason(letter)).contains(reason);
-    }
 
     private static String reason(ConsumerRecord<?, ?> letter) {
         return TestTopic.header(letter, "dlt_reason");

@@ -6,15 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
-import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.product.StockCommand.ReduceStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -31,7 +28,6 @@ import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -154,15 +150,7 @@ class SagaArchiveIT {
 
     private OrderPlaced paidOrder() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrderWithCoupon());
-        handle(
-                new OrderPaid(
-                        order.orderId(),
-                        4,
-                        order.customerId(),
-                        2,
-                        55_000,
-                        clock.instant(),
-                        purchase(2, 55_000)));
+        handle(mall.paid(order));
         return order;
     }
 
@@ -198,15 +186,5 @@ class SagaArchiveIT {
                         .returnResult(String.class)
                         .getResponseBody();
         return JsonMapper.shared().readTree(body).valueStream().toList();
-    }
-
-    private static Purchase purchase(int units, long total) {
-        var line =
-                new PricedLine(
-                        new ProductId(new UUID(0, 1)),
-                        LocalizedText.of("Margaux"),
-                        total / units,
-                        units);
-        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7, null);
     }
 }

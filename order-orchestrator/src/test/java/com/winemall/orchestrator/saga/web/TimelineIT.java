@@ -178,7 +178,7 @@ class TimelineIT {
         mall.awaitCommand(order, CommitStock.class);
         mall.reply(committed(order));
         mall.awaitOutcome(order, OrderStockCommitted.class);
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(shipped(order, 5));
         mall.publish(delivered(order, 6));
 
@@ -208,7 +208,7 @@ class TimelineIT {
     @Test
     void a_corrected_shipment() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(shipped(order, 5));
         mall.publish(
                 new OrderShipped(
@@ -248,7 +248,7 @@ class TimelineIT {
                         LocalizedText.of("Barolo"),
                         20_000,
                         1);
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(shipped(order, 5));
         mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
         mall.publish(new OrderEvent.DeliveryWithdrawn(id, 7, customer, now));
@@ -312,7 +312,7 @@ class TimelineIT {
     void another_address_and_two_parcels() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var parcels = List.of(new Parcel("VP-7", null), new Parcel("VP-8", null));
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(
                 new AddressChanged(
                         order.orderId(),
@@ -345,7 +345,7 @@ class TimelineIT {
     void a_collected_order() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var collectBy = clock.instant().plusSeconds(60);
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(ready(order, 5, collectBy));
         mall.publish(new OrderCollected(order.orderId(), 6, order.customerId(), clock.instant()));
 
@@ -363,7 +363,7 @@ class TimelineIT {
     @Test
     void an_order_that_is_not_collected() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(ready(order, 5, clock.instant()));
         mall.publish(
                 new OrderCancelRequested(
@@ -382,7 +382,7 @@ class TimelineIT {
     @Test
     void a_paid_order_that_is_cancelled() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrderWithCoupon());
-        mall.publish(paid(order, 4));
+        mall.publish(mall.paid(order));
         mall.publish(mall.cancelRequest(order));
         mall.awaitCommand(order, ReturnStock.class);
         mall.reply(returned(order));
@@ -391,22 +391,7 @@ class TimelineIT {
         mall.awaitCommand(order, ReleaseStock.class);
         mall.reply(released(order));
         mall.awaitOutcome(order, OrderCanceled.class);
-        mall.publish(
-                new OrderRefunded(
-                        order.orderId(),
-                        10,
-                        order.customerId(),
-                        55_000,
-                        clock.instant(),
-                        null,
-                        null,
-                        false,
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null));
+        mall.publish(refunded(order, 10, 55_000));
 
         assertThat(timeline(order, 12).subList(6, 12))
                 .containsExactly(
@@ -429,23 +414,8 @@ class TimelineIT {
     @Test
     void a_refund_that_arrives_before_its_cancellation() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
-        mall.publish(paid(order, 4));
-        mall.publish(
-                new OrderRefunded(
-                        order.orderId(),
-                        10,
-                        order.customerId(),
-                        60_000,
-                        clock.instant(),
-                        null,
-                        null,
-                        false,
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null));
+        mall.publish(mall.paid(order));
+        mall.publish(refunded(order, 10, 60_000));
         mall.publish(mall.cancelRequest(order));
         mall.awaitCommand(order, ReturnStock.class);
 
@@ -740,17 +710,78 @@ class TimelineIT {
                 .isEqualTo("INVALID_REQUEST");
     }
 
+    @Test
+    void each_entry_keeps_the_numbers_of_its_time() {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
+        mall.publish(mall.paid(order));
+        for (int version : List.of(5, 6, 6)) {
+            mall.publish(refunded(order, version, 1_000));
+        }
+        mall.publish(shipped(order, 7));
+        timeline(order, 9);
+
+        get(order.orderId(), TestTokens.customer(order.customerId()))
+                .expectBody()
+                .jsonPath("$[*].bottles")
+                .isEqualTo(List.of(2))
+                .jsonPath("$[*].amount")
+                .isEqualTo(List.of(60_000, 55_000, 1_000, 1_000));
+    }
+
+    @Test
+    void staff_see_what_is_left_after_the_latest_refund_even_if_an_earlier_one_is_repeated() {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
+        var wine = order.lines().getFirst().productId();
+        for (int version : List.of(12, 11)) {
+            mall.publish(
+                    new OrderReduced(
+                            order.orderId(),
+                            version,
+                            order.customerId(),
+                            List.of(new PricedLine(wine, LocalizedText.of("Almaviva"), 30_000, 1)),
+                            List.of(new ReducedLine(wine, 12 - version, 0)),
+                            0,
+                            clock.instant(),
+                            null,
+                            false));
+        }
+        var admin = "Bearer " + TestTokens.admin(someone());
+        await().untilAsserted(() ->
+                http.get()
+                        .uri("/api/sagas/" + order.orderId())
+                        .header("Authorization", admin)
+                        .exchange()
+                        .expectBody()
+                        .jsonPath("$.log[?(@.messageType == 'OrderReduced')].message.version")
+                        .isEqualTo(List.of(12, 11)));
+
+        http.get()
+                .uri("/api/sagas?q=" + order.orderId())
+                .header("Authorization", admin)
+                .exchange()
+                .expectBody()
+                .jsonPath("$.content[0].lines[0].left")
+                .isEqualTo(0);
+    }
+
     // Events of order-service.
 
-    private OrderPaid paid(OrderPlaced order, long version) {
-        return new OrderPaid(
+    private OrderRefunded refunded(OrderPlaced order, long version, long amount) {
+        return new OrderRefunded(
                 order.orderId(),
                 version,
                 order.customerId(),
-                2,
-                55_000,
+                amount,
                 clock.instant(),
-                purchase(2, 55_000));
+                null,
+                null,
+                false,
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                null);
     }
 
     private OrderShipped shipped(OrderPlaced order, long version) {
@@ -809,78 +840,9 @@ class TimelineIT {
         return ENGLISH.time(instant, clock.instant());
     }
 
-    @Test
-    void each_entry_keeps_the_numbers_of_its_time() {
-        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
-        mall.publish(paid(order, 4));
-        for (int version : List.of(5, 6, 6)) {
-            mall.publish(
-                    new OrderRefunded(
-                            order.orderId(),
-                            version,
-                            order.customerId(),
-                            1_000,
-                            clock.instant(),
-                            null,
-                            null,
-                            false,
-                            List.of(),
-                            List.of(),
-                            null,
-                            null,
-                            null,
-                            null));
-        }
-        mall.publish(shipped(order, 7));
-        timeline(order, 9);
-
-        get(order.orderId(), TestTokens.customer(order.customerId()))
-                .expectBody()
-                .jsonPath("$[*].bottles")
-                .isEqualTo(List.of(2))
-                .jsonPath("$[*].amount")
-                .isEqualTo(List.of(60_000, 55_000, 1_000, 1_000));
-    }
-
     // Helpers.
 
     /// Waits until the timeline has this many entries.
-    @Test
-    void staff_see_what_is_left_after_the_latest_refund_even_if_an_earlier_one_is_repeated() {
-        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
-        var wine = order.lines().getFirst().productId();
-        for (int version : List.of(12, 11)) {
-            mall.publish(
-                    new OrderReduced(
-                            order.orderId(),
-                            version,
-                            order.customerId(),
-                            List.of(new PricedLine(wine, LocalizedText.of("Almaviva"), 30_000, 1)),
-                            List.of(new ReducedLine(wine, 12 - version, 0)),
-                            0,
-                            clock.instant(),
-                            null,
-                            false));
-        }
-        var admin = "Bearer " + TestTokens.admin(someone());
-        await().untilAsserted(() ->
-                http.get()
-                        .uri("/api/sagas/" + order.orderId())
-                        .header("Authorization", admin)
-                        .exchange()
-                        .expectBody()
-                        .jsonPath("$.log[?(@.messageType == 'OrderReduced')].message.version")
-                        .isEqualTo(List.of(12, 11)));
-
-        http.get()
-                .uri("/api/sagas?q=" + order.orderId())
-                .header("Authorization", admin)
-                .exchange()
-                .expectBody()
-                .jsonPath("$.content[0].lines[0].left")
-                .isEqualTo(0);
-    }
-
     private List<Line> timeline(OrderPlaced order, int lines) {
         var token = TestTokens.customer(order.customerId());
         return await().until(
@@ -916,14 +878,4 @@ class TimelineIT {
 
     private record Line(
             String step, String outcome, @Nullable String reason, @Nullable String detail) {}
-
-    private static Purchase purchase(int units, long total) {
-        var line =
-                new PricedLine(
-                        new ProductId(new UUID(0, 1)),
-                        LocalizedText.of("Margaux"),
-                        total / units,
-                        units);
-        return new Purchase(List.of(line), 0, null, null, null, false, null, null, null, 7, null);
-    }
 }
