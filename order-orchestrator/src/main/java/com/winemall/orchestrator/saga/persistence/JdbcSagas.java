@@ -107,13 +107,14 @@ class JdbcSagas implements Sagas {
                                 insert into saga (
                                     order_id, customer_id, definition_version, state, due_at,
                                     attempts, reason, paused, order_version, version, order_placed,
-                                    data, created_at, updated_at)
+                                    data, ended_at, created_at, updated_at)
                                 select *, :now, :now
                                 from unnest(
                                     :orders::uuid[], :customers::uuid[], :definitions::integer[],
                                     :states::text[], :dues::timestamptz[], :attempts::integer[],
                                     :reasons::text[], :pauseds::boolean[], :orderVersions::bigint[],
-                                    :versions::bigint[], :placeds::jsonb[], :datas::jsonb[])
+                                    :versions::bigint[], :placeds::jsonb[], :datas::jsonb[],
+                                    :ends::timestamptz[])
                                     as started (order_id)
                                 where not exists (select from archived_saga where order_id = started.order_id)
                                 on conflict do nothing
@@ -123,6 +124,7 @@ class JdbcSagas implements Sagas {
                         .param("customers", texts(sagas, saga -> saga.order().customerId()))
                         .param("definitions", ints(sagas, Saga::definitionVersion))
                         .param("placeds", texts(sagas, saga -> json.write(saga.order())))
+                        .param("ends", texts(sagas, saga -> saga.isEnded() ? now : null))
                         .update();
         if (stored < sagas.size()) {
             throw new ConcurrencyFailureException(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
@@ -93,6 +94,18 @@ class SagaArchiveIT {
         assertThat(timeline(old)).hasSize(7).isEqualTo(timeline);
         assertThat(queries.find(old.orderId()).orElseThrow().saga()).isEqualTo(saga);
         assertThat(queries.log(old.orderId())).noneMatch(it -> it.kind() == LogEntry.Kind.COMMAND);
+    }
+
+    @Test
+    void a_saga_that_ends_in_the_poll_in_which_it_began_is_archived_too() {
+        var order = mall.orderOf(OtherServices.someone(), OtherServices.COUPON, WhenOutOfStock.RESERVE);
+        handler.handle(
+                List.of(new EventReceived(order), new EventReceived(mall.cancelRequest(order))));
+
+        archiveAfter(91, order);
+
+        assertThat(rows("saga", order)).isZero();
+        assertThat(rows("archived_saga", order)).isOne();
     }
 
     @Test
