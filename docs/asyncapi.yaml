@@ -76,7 +76,7 @@ channels:
         topic: order.events
   order.entries:
     address: order.entries
-    summary: Results of all entries to sale events.
+    summary: Results of all entries to sales.
     description: "Key: saleId. From order-service to order-service."
     messages:
       EntryDecided:
@@ -87,7 +87,7 @@ channels:
         topic: order.entries
   order.queues:
     address: order.queues
-    summary: "Places in the queues of sale events, and on the lists of allocations."
+    summary: "Places in the queues of sales, and on the lists of allocations."
     description: "Key: customerId. From order-service to notification-service."
     messages:
       SaleCalledOff:
@@ -527,7 +527,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.replies"
-    summary: "Opens the event or reports the missing stock, and settles the allotment at the end. Extends payment deadlines."
+    summary: "Opens the sale or reports the missing stock, and settles the allotment at the end. Extends payment deadlines."
     tags:
       - name: order-service
   order-orchestrator.send.product.commands:
@@ -547,7 +547,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/product.commands"
-    summary: "Reserves and returns the stock of a sale event, and extends the hold of an order."
+    summary: "Reserves and returns the stock of a sale, and extends the hold of an order."
     tags:
       - name: order-service
     messages:
@@ -2562,7 +2562,7 @@ components:
             chargedBackAt: "2026-01-02T03:04:05.006007Z"
     EntryDecided:
       name: EntryDecided
-      description: The result of a customer's entry to a sale event.
+      description: The result of a customer's entry to a sale.
       headers:
         type: object
         properties:
@@ -2618,7 +2618,7 @@ components:
             decidedAt: "2026-01-02T03:04:05.006007Z"
     SaleCalledOff:
       name: SaleCalledOff
-      description: The merchant called off an event in which the customer took part or waited.
+      description: The merchant called off a sale in which the customer took part or waited.
       headers:
         type: object
         properties:
@@ -2643,7 +2643,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "0 for the whole event; if its other wines stay, the number of the wine, from 1"
+            description: "0 for the whole offer; if its other wines stay, the number of the wine, from 1"
           eventName:
             type: string
           message:
@@ -2748,7 +2748,7 @@ components:
               ko: 샤또 마고 2015
     QueueClosed:
       name: QueueClosed
-      description: "The customer gets no units: the event closed, or fewer are left than the customer wanted."
+      description: "The customer gets no units: the sale closed, or fewer are left than the customer wanted."
       headers:
         type: object
         properties:
@@ -3302,7 +3302,7 @@ components:
           saleId:
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: the release or allocation that the order comes from; absent for the shelf
+            description: the sale that the order comes from; absent for the shelf
           won:
             type: boolean
             description: "true if the order was won in a ballot, and otherwise absent"
@@ -3635,7 +3635,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     StockEarmarked:
       name: StockEarmarked
-      description: So many units are set aside for the planned event. Sent again with the same command id when it has more.
+      description: So many units are set aside for the planned sale. Sent again with the same command id when it has more.
       headers:
         type: object
         properties:
@@ -3672,7 +3672,7 @@ components:
             quantity: 120
     StockAllotted:
       name: StockAllotted
-      description: The units are reserved for the sale event.
+      description: The units are reserved for the sale.
       headers:
         type: object
         properties:
@@ -3772,7 +3772,7 @@ components:
             quantity: 14
     EarmarkTaken:
       name: EarmarkTaken
-      description: Units that were set aside for the planned event have been sold at the counter. This has the id of the event's `EarmarkStock`.
+      description: Units that were set aside for the planned sale have been sold at the counter. This has the id of the sale's `EarmarkStock`.
       headers:
         type: object
         properties:
@@ -3854,7 +3854,7 @@ components:
             quantity: 2
     AllotmentRejected:
       name: AllotmentRejected
-      description: There are fewer units in stock than the event requested.
+      description: There are fewer units in stock than the sale requested.
       headers:
         type: object
         properties:
@@ -3896,7 +3896,7 @@ components:
             available: 120
     AllotmentReturned:
       name: AllotmentReturned
-      description: The units that the event did not sell are back in stock.
+      description: The units that the sale did not sell are back in stock.
       headers:
         type: object
         properties:
@@ -4383,7 +4383,7 @@ components:
                 quantity: 1
     EarmarkStock:
       name: EarmarkStock
-      description: "Set units aside for a planned sale event: those that there are now, and the missing ones as they come in. Has no effect once the event has its allotment."
+      description: "Set units aside for a planned sale: those that there are now, and the missing ones as they come in. Has no effect once the sale has its allotment."
       headers:
         type: object
         properties:
@@ -4442,7 +4442,7 @@ components:
             quantity: 500
     AllotStock:
       name: AllotStock
-      description: "Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has an allotment with fewer units, that one grows."
+      description: "Reserve all units of a sale, or none, beginning with those earmarked for it. If it has an allotment with fewer units, that one grows."
       headers:
         type: object
         properties:
@@ -4507,7 +4507,7 @@ components:
             quantity: 500
     ReduceAllotment:
       name: ReduceAllotment
-      description: "The open sale event sells fewer units. The numbers are totals, so a repeated or late command has no effect. Units that orders have drawn are never taken."
+      description: "The open sale sells fewer units. The numbers are totals, so a repeated or late command has no effect. Units that orders have drawn are never taken."
       headers:
         type: object
         properties:
@@ -4605,7 +4605,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     ReturnAllotment:
       name: ReturnAllotment
-      description: "The sale event is over: return its unsold units to the stock."
+      description: "The sale is over: return its unsold units to the stock."
       headers:
         type: object
         properties:
@@ -4626,7 +4626,7 @@ components:
           heir:
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: "another sale event that gets them instead, if it is planned or open with this product"
+            description: "another sale that gets them instead, if it is planned or open with this product"
           writtenOff:
             type: integer
             format: int32
@@ -6829,7 +6829,7 @@ components:
     SaleId:
       type: string
       format: uuid
-      description: "Identifies a sale, which is a release or an allocation."
+      description: "Identifies a sale, which is a release, an allocation or a ballot."
     Shortage:
       type: object
       required:

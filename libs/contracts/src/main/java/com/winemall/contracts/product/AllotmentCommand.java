@@ -17,8 +17,8 @@ public sealed interface AllotmentCommand extends ProductCommand {
         return saleId().toString();
     }
 
-    /// Set units aside for a planned sale: those that there are now, and the missing ones as
-    /// they come in. Has no effect once the sale has its allotment.
+    /// Set units aside for a planned sale: those that there are now, and the missing ones as they
+    /// come in. Has no effect once the sale has its allotment.
     ///
     /// @param version of the plan; a newer one replaces it, an older one has no effect
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
@@ -32,8 +32,8 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
-    /// Reserve all units of a sale, or none, beginning with those earmarked for it. If it has
-    /// an allotment with fewer units, that one grows.
+    /// Reserve all units of a sale, or none, beginning with those earmarked for it. If it has an
+    /// allotment with fewer units, that one grows.
     ///
     /// @param quantity includes the units that `ReduceAllotment` has taken out, so it never falls
     /// @param price of one unit in minor units; the list price if absent
@@ -48,8 +48,8 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
-    /// The open sale sells fewer units. The numbers are totals, so a repeated or late command
-    /// has no effect. Units that orders have drawn are never taken.
+    /// The open sale sells fewer units. The numbers are totals, so a repeated or late command has
+    /// no effect. Units that orders have drawn are never taken.
     ///
     /// @param givenBack units that go back to the stock
     /// @param writtenOff units that leave the stock, without being for sale in between
@@ -75,8 +75,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
 
     /// The sale is over: return its unsold units to the stock.
     ///
-    /// @param heir another sale that gets them instead, if it is planned or open with this
-    ///   product
+    /// @param heir another sale that gets them instead, if it is planned or open with this product
     /// @param writtenOff as in `ReduceAllotment`, which this command may overtake; absent if there
     ///   are none
     @WireName("ReturnAllotment")
