@@ -2,7 +2,7 @@ import { useRef } from "preact/hooks";
 import { messages } from "../messages";
 import { shop } from "../common/shop";
 
-/** The box in which buyers confirm their age, in a shop where no agency checks it (ADR 85). */
+/** The box in which buyers confirm their age, in a shop where no agency checks it. */
 export function useAgeConfirmation(isNeeded: boolean) {
   const box = useRef<HTMLInputElement>(null);
   const age = isNeeded && shop.ageToConfirm;

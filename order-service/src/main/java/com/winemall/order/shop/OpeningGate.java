@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemException;
 import org.springframework.stereotype.Component;
 
 /// Keeps customers from ordering until the merchant has opened the shop. Staff can order before
-/// that, because the checklist ends with a trial order (ADR 62).
+/// that, because the checklist ends with a trial order.
 @Component
 public class OpeningGate {
 

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Deletes a product that was entered by mistake, with its stock and ledger (ADR 50). A command
+/// Deletes a product that was entered by mistake, with its stock and ledger. A command
 /// that is waiting for the stock's lock at that moment gets the reply for an unknown product.
 @Component
 @Transactional

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The test of the age check in the checklist that opens the shop (ADR 62).
+/// The test of the age check in the checklist that opens the shop.
 @Tag(name = "Opening")
 @RestController
 class AgencyProbeController {

@@ -181,7 +181,7 @@ class JdbcSagas implements Sagas {
     }
 
     /// Removes delivery addresses from the messages, because the log is kept after the customer has
-    /// deleted the account (ADR 40).
+    /// deleted the account.
     @Override
     public void append(List<Logged> entries) {
         if (entries.isEmpty()) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// The holidays of the shop that have begun. They count for no customer's deadline (ADR 57).
+/// The holidays of the shop that have begun. They count for no customer's deadline.
 ///
 /// @param periods the earliest first; the last one may not be over yet
 public record ClosedDays(List<Period> periods) {

@@ -426,7 +426,7 @@ public final class Order {
     }
 
     /// Returns the bottles below which the customer can only cancel the whole order. Bottles that
-    /// the shop has taken out go on counting towards the minimum of its offer (ADR 56).
+    /// the shop has taken out go on counting towards the minimum of its offer.
     public int bottlesToKeep() {
         var takenOut =
                 Bottles.sum(

@@ -95,7 +95,7 @@ public record CancellationRules(LockedSale sale) {
                         CancelReason.OPERATOR, sale.current().cancellationMessage()));
     }
 
-    /// Hides a sale that was planned by mistake (ADR 50), and returns its units to the stock.
+    /// Hides a sale that was planned by mistake, and returns its units to the stock.
     ///
     /// @param staff the name of the operator
     public Optional<Refusal> delete(String staff) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param available the units that product-service had for it at its last answer. It is absent
 ///   until a new plan is answered, and once the units are allotted
 /// @param dueAt when [LockedSale#handleDue] has something to do next
-/// @param deletedAt absent unless it was planned by mistake, and is hidden (ADR 50)
+/// @param deletedAt absent unless it was planned by mistake, and is hidden
 public record Sale(
         SaleId id,
         SaleKind kind,
