@@ -25,6 +25,7 @@ public final class TcpProxy implements AutoCloseable {
     private volatile Route route;
     private volatile Duration delay = Duration.ZERO;
     private ServerSocket entrance;
+    private Thread acceptor;
 
     private TcpProxy(InetSocketAddress server) {
         this.route = new Route(server, new AtomicBoolean());
@@ -70,6 +71,13 @@ public final class TcpProxy implements AutoCloseable {
     /// Closes all connections and accepts no new ones.
     public void shut() {
         close(entrance);
+        // The JDK closes the port only when the thread has left `accept`, and that thread may
+        // still take one more connection.
+        try {
+            acceptor.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         passing.forEach(TcpProxy::close);
         passing.clear();
     }
@@ -88,7 +96,7 @@ public final class TcpProxy implements AutoCloseable {
             var listening = new ServerSocket();
             listening.setReuseAddress(true);
             listening.bind(local(port));
-            Thread.ofVirtual().start(() -> accept(listening));
+            acceptor = Thread.ofVirtual().start(() -> accept(listening));
             return listening;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
