@@ -111,7 +111,13 @@ class StaffIT {
                     var inviting =
                             CompletableFuture.supplyAsync(() -> invite(member.email(), "CELLAR"));
                     await().until(() ->
-                            jdbc.sql("select exists (select from pg_locks where not granted)")
+                            jdbc.sql(
+                                            """
+                                            select exists (
+                                                select from pg_stat_activity
+                                                where datname = current_database()
+                                                  and wait_event_type = 'Lock')
+                                            """)
                                     .query(Boolean.class)
                                     .single());
                     return inviting;

@@ -57,7 +57,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 class OutboxOutageIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration LEASE = Duration.ofMillis(400);
+
+    /// No lease ends by itself during a test; see [#letTheLeasePass].
+    private static final Duration LEASE = Duration.ofMinutes(10);
+
     private static final int BATCH_MAX = 20;
     private static final String TOPIC = Topics.USER_EVENTS.name();
 
@@ -137,7 +140,7 @@ class OutboxOutageIT {
         await().atMost(TIMEOUT)
                 .until(() -> lastErrors(), errors -> errors.contains("TimeoutException"));
         assertThat(attempts()).as("the writer's own try does not count").containsExactly(0);
-        await().atMost(TIMEOUT).until(() -> leaseIsOver());
+        letTheLeasePass();
         assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSent.class);
         assertThat(attempts()).containsExactly(1);
         assertThat(sender.sweep()).as("under lease again").isZero();
@@ -146,7 +149,10 @@ class OutboxOutageIT {
             createTopic();
             await().atMost(TIMEOUT)
                     .ignoreException(MessagesNotSent.class)
-                    .until(() -> sender.sweep() == 1);
+                    .until(() -> {
+                        letTheLeasePass();
+                        return sender.sweep() == 1;
+                    });
             assertThat(idsOnTheTopic()).isEqualTo(Set.of(id));
             assertThat(rows()).isZero();
         }
@@ -164,10 +170,10 @@ class OutboxOutageIT {
 
         sweeper.sweep();
         assertThat(meters.get("winemall.outbox.waiting").gauge().value()).isEqualTo(3);
-        await().atMost(TIMEOUT).until(() -> leaseIsOver());
+        letTheLeasePass();
         sweeper.sweep();
         assertThat(meters.get("winemall.outbox.parked").gauge().value()).isZero();
-        await().atMost(TIMEOUT).until(() -> leaseIsOver());
+        letTheLeasePass();
         sweeper.sweep();
         assertThat(meters.get("winemall.outbox.parked").gauge().value()).isEqualTo(3);
         assertThat(meters.get("winemall.outbox.waiting").gauge().value()).isZero();
@@ -175,7 +181,7 @@ class OutboxOutageIT {
                 .isGreaterThan(LEASE.toMillis() / 1000.0);
         assertThat(attempts()).containsExactly(2, 2, 2);
 
-        await().atMost(TIMEOUT).until(() -> leaseIsOver());
+        letTheLeasePass();
         assertThat(sender.sweep()).isZero();
         assertThat(attempts()).as("left alone").containsExactly(2, 2, 2);
     }
@@ -191,15 +197,10 @@ class OutboxOutageIT {
             var ids = add(new Outbox(table, sender, rush), 50);
             sender.start();
 
-            await().atMost(TIMEOUT)
-                    .ignoreException(MessagesNotSent.class)
-                    .until(() -> rows() == 40);
-            await().atMost(TIMEOUT).until(() -> sender.sweep() > 0);
-            await().atMost(TIMEOUT)
-                    .until(() -> {
-                        sender.sweep();
-                        return rows() == 0;
-                    });
+            await().atMost(TIMEOUT).until(() -> rows() == 40);
+            letTheLeasePass();
+            assertThat(List.of(sender.sweep(), sender.sweep())).containsOnly(BATCH_MAX);
+            assertThat(rows()).isZero();
             assertThat(idsOnTheTopic()).isEqualTo(Set.copyOf(ids));
             sender.stop();
         }
@@ -220,7 +221,7 @@ class OutboxOutageIT {
 
             await().atMost(TIMEOUT).until(() -> rows() == 1);
             assertThat(idsOnTheTopic()).containsAll(before).containsAll(after);
-            await().atMost(TIMEOUT).until(() -> leaseIsOver());
+            letTheLeasePass();
             assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSent.class);
             assertThat(recordsOnTheTopic()).isEqualTo(4);
             assertThat(attempts()).containsExactly(1);
@@ -295,10 +296,16 @@ class OutboxOutageIT {
                 .single();
     }
 
-    private boolean leaseIsOver() {
-        return jdbc.sql("select bool_and(leased_until <= clock_timestamp()) from outbox")
-                .query(Boolean.class)
-                .single();
+    /// Makes all rows older by the length of a lease.
+    private void letTheLeasePass() {
+        jdbc.sql(
+                        """
+                        update outbox
+                        set leased_until = leased_until - :lease::interval,
+                            created_at = created_at - :lease::interval
+                        """)
+                .param("lease", LEASE.toString())
+                .update();
     }
 
     private static HikariDataSource freshDatabase() {
@@ -317,6 +324,10 @@ class OutboxOutageIT {
         } catch (ExecutionException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
+        // The producer's timeouts are too short for the first answer of a new broker.
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> !new KafkaTemplate<>(producers).partitionsFor(TOPIC).isEmpty());
     }
 
     /// Ids of all messages on the topic.

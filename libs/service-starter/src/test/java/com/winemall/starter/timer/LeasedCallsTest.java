@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
@@ -114,8 +114,8 @@ class LeasedCallsTest {
     private final class Calls extends LeasedCalls<Integer> {
 
         private final Map<Integer, Instant> dueAt = new HashMap<>();
-        private final List<Integer> begun = new ArrayList<>();
-        private final List<Integer> finished = new ArrayList<>();
+        private final List<Integer> begun = new CopyOnWriteArrayList<>();
+        private final List<Integer> finished = new CopyOnWriteArrayList<>();
         private final Semaphore answers = new Semaphore(0);
         private volatile boolean fails;
 
@@ -140,16 +140,15 @@ class LeasedCallsTest {
 
         @Override
         protected void call(Integer row) {
-            synchronized (this) {
-                begun.add(row);
-            }
+            begun.add(row);
             answers.acquireUninterruptibly();
             synchronized (this) {
-                finished.add(row);
                 if (fails) {
+                    finished.add(row);
                     throw new IllegalArgumentException("a test");
                 }
                 dueAt.remove(row);
+                finished.add(row);
             }
         }
 
