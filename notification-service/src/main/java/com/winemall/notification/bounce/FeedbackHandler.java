@@ -6,10 +6,10 @@ import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.sending.Bounces;
 import com.winemall.starter.FreshIds;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// for as long as the messages are accepted, so that a replayed message cannot bring back a lifted
 /// suppression.
 @Component
-class FeedbackHandler implements Bounces, DueRows {
+class FeedbackHandler implements Bounces, KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(FeedbackHandler.class);
 
@@ -114,25 +114,12 @@ class FeedbackHandler implements Bounces, DueRows {
     }
 
     @Override
-    public String timerName() {
-        return "sns-messages";
-    }
-
-    @Override
-    public Duration interval() {
-        return Duration.ofHours(1);
-    }
-
-    @Override
-    public int handleDue(int max) {
-        jdbc.sql(
-                        """
-                        delete from sns_message
-                        where received_at < now() - :age * interval '1 millisecond'
-                        """)
-                .param("age", SnsMessages.AGE_MAX.multipliedBy(2).toMillis())
-                .update();
-        return 0;
+    public List<OldRows> oldRows() {
+        return List.of(
+                OldRows.in(
+                        "sns_message",
+                        "received_at < :before",
+                        SnsMessages.AGE_MAX.multipliedBy(2)));
     }
 
     private Counter counter(MailFeedback.Kind kind) {
