@@ -97,7 +97,7 @@ class SuppressionController {
                                 where id = :id and lifted_at is null
                                 """)
                         .param("id", id)
-                        .param("by", caller.name() + " (" + caller.id() + ")")
+                        .param("by", caller.nameAndId())
                         .param("reason", body.reason())
                         .update();
         var suppression =

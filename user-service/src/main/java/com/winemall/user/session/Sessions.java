@@ -71,7 +71,7 @@ public class Sessions implements KeepsRows {
 
     /// Starts a login.
     ///
-    /// @param provider null for a login with a password
+    /// @param provider null for a login with a password or a passkey
     @Transactional(propagation = Propagation.MANDATORY)
     public Session open(CustomerId customerId, @Nullable String provider) {
         var loginId = ids.next();

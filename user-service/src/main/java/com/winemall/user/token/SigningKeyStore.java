@@ -108,7 +108,6 @@ class SigningKeyStore implements SmartLifecycle {
         var keys = read();
         var newest = keys.getFirst();
         return new Snapshot(
-                newest,
                 new Es256.Signer(newest.kid(), newest.privateKey()),
                 new JWKSet(keys.stream().<JWK>map(SigningKey::published).toList()));
     }
@@ -193,7 +192,7 @@ class SigningKeyStore implements SmartLifecycle {
         }
     }
 
-    private record Snapshot(SigningKey newest, Es256.Signer signer, JWKSet published) {}
+    private record Snapshot(Es256.Signer signer, JWKSet published) {}
 
     /// @param kid names the key in the header of each token that it signed
     record SigningKey(String kid, ECPublicKey publicKey, PrivateKey privateKey) {

@@ -1,4 +1,4 @@
-/// Checks and scales the pictures that the merchant uploads.
+/// Checks the pictures that the merchant uploads, and removes their metadata.
 @NullMarked
 package com.winemall.starter.pictures;
 

@@ -21,12 +21,8 @@ public final class RetryLater extends ProblemException {
         this.seconds = seconds;
     }
 
-    long seconds() {
-        return seconds;
-    }
-
     @Override
     public Map<String, String> headers() {
-        return Map.of(HttpHeaders.RETRY_AFTER, Long.toString(seconds()));
+        return Map.of(HttpHeaders.RETRY_AFTER, Long.toString(seconds));
     }
 }
