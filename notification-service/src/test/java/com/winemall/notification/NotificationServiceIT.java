@@ -103,6 +103,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.StatusAssertions;
+import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -185,6 +186,28 @@ class NotificationServiceIT {
 
     private static List<String> heard(Topic<?> topic, String consumer) {
         return OtherVersions.send(topic, "notification-service." + consumer, (_, _) -> {});
+    }
+
+    /// Without the lock, two of them could change the same mails in opposite orders.
+    @Test
+    void the_consumers_that_change_each_others_mails_take_turns(
+            @Autowired Mails mails, @Autowired TransactionOperations transaction) {
+        var waiting =
+                """
+                select count(*) from pg_stat_activity
+                where datname = current_database() and wait_event = 'advisory'
+                """;
+
+        transaction.executeWithoutResult(_ -> {
+            mails.lock();
+            USERS.send(registered("Jane", "en"));
+            OUTCOMES.send(completed(order));
+            ORDERS.send(new OrderEvent.PaymentExtended(newOrder(), 2, DUE, DUE));
+            await().atMost(Duration.ofSeconds(25))
+                    .until(() -> jdbc.sql(waiting).query(Integer.class).single() == 3);
+        });
+
+        assertThat(awaitMail().text()).contains("Jane");
     }
 
     @Test

@@ -61,6 +61,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                 .sorted(comparingLong(CustomerCopy::version))
                 .forEach(copy -> newest.put(copy.id(), copy));
         if (!newest.isEmpty()) {
+            mails.lock();
             retention.forgetAddresses(
                     newest.values().stream()
                             .filter(CustomerCopy::hasLeft)

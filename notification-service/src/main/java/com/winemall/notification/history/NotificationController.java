@@ -4,9 +4,9 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.notification.mail.MailResends;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.mail.Mails;
 import com.winemall.notification.template.MailTexts;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
@@ -37,19 +37,19 @@ class NotificationController {
 
     private static final Logger log = LoggerFactory.getLogger(NotificationController.class);
 
-    private final Mails mails;
+    private final MailResends resends;
     private final MailQueries queries;
     private final MailTexts texts;
     private final MailSettings settings;
     private final CurrentSettings shop;
 
     NotificationController(
-            Mails mails,
+            MailResends resends,
             MailQueries queries,
             MailTexts texts,
             MailSettings settings,
             CurrentSettings shop) {
-        this.mails = mails;
+        this.resends = resends;
         this.queries = queries;
         this.texts = texts;
         this.settings = settings;
@@ -96,7 +96,7 @@ class NotificationController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     MailSummary resend(@PathVariable UUID id, Caller caller) {
         var mailId = new MailId(id);
-        boolean due = mails.resend(mailId, caller.name());
+        boolean due = resends.resend(mailId, caller.name());
         var mail = queries.find(mailId).orElseThrow(() -> notFound(id));
         if (due) {
             log.atInfo().addKeyValue("mailId", id).log("mail will be sent again on request");

@@ -31,8 +31,8 @@ public record Mail(
         return content.kind();
     }
 
-    /// A mail is sent from `dueAt` until `expiresAt`, unless it is [withdrawn][Mails#settle]
-    /// before.
+    /// A mail is sent from `dueAt` until `expiresAt`, unless its cause is
+    /// [settled][OrderReminders#settle] before.
     ///
     /// @param expiresAt absent if the mail never expires
     public record Schedule(Instant dueAt, @Nullable Instant expiresAt) {

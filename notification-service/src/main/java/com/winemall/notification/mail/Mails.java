@@ -3,11 +3,6 @@ package com.winemall.notification.mail;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.PaymentExtended;
-import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
-import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.FreshIds;
@@ -15,26 +10,28 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes mails, and changes them while they wait. `MailClaims` takes over when they are sent. All
-/// times come from the database's clock, which all instances share.
+/// Writes mails, and changes them while they wait. [OrderReminders] has the changes that follow
+/// from the course of an order, and `MailClaims` takes over when a mail is sent. All times come
+/// from the database's clock, which all instances share.
 @Repository
 public class Mails {
 
-    /// The kinds that say "Please complete your payment", as an SQL list.
-    private static final String REQUESTS_TO_PAY = "'ORDER_ACCEPTED', 'RESERVATION_SERVED'";
+    /// Withdraws the mails that match the condition which is appended, unless the call to the
+    /// provider has begun.
+    static final String WITHDRAW_UNSENT =
+            """
+            update mail
+            set status = 'WITHDRAWN', claim = null
+            where handed_at is null and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+            """;
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
@@ -45,9 +42,24 @@ public class Mails {
         this.ids = ids;
     }
 
-    /// For a mail to be [written][#write].
+    /// Returns the id for a mail that is about to be [written][#write].
     public MailId newId() {
         return new MailId(ids.next());
+    }
+
+    /// Takes the lock that a transaction needs to change mails which another consumer has written.
+    /// Call it before the transaction writes or changes any mail.
+    ///
+    /// The polls about outcomes, orders and customers change the same rows in several statements,
+    /// so sorting the rows of each statement would not keep them from deadlocking. The timeout
+    /// frees the lock of an instance that has vanished in the middle of its transaction.
+    public void lock() {
+        jdbc.sql(
+                        """
+                        select pg_advisory_xact_lock(hashtext('changing mails')),
+                               set_config('idle_in_transaction_session_timeout', '30s', true)
+                        """)
+                .query(_ -> {});
     }
 
     /// Writes mails in the transaction that makes their cause known, once for each kind, cause and
@@ -116,7 +128,8 @@ public class Mails {
                         returning id
                         """
                                 .formatted(
-                                        MailRetention.IMPERSONAL_FACTS, isSettled("wanted", "0")))
+                                        MailRetention.IMPERSONAL_FACTS,
+                                        OrderReminders.isSettled("wanted", "0")))
                 .param("ids", texts(mails, Mail::id))
                 .param("kinds", texts(mails, Mail::kind))
                 .param("causes", texts(mails, Mail::cause))
@@ -136,224 +149,14 @@ public class Mails {
                 .set();
     }
 
-    /// Withdraws the reminders and the requests to pay about these causes, such as paid orders. The
-    /// causes are stored: a mail about one of them that is written later is withdrawn, too, since
-    /// the messages arrive over two topics in any order.
-    ///
-    /// @return how many were withdrawn
-    public int settle(Set<String> causes) {
-        if (causes.isEmpty()) {
-            return 0;
-        }
-        return jdbc.sql(
-                        """
-                        with settled as (
-                            insert into settled_cause (cause, settled_at)
-                            select cause, clock_timestamp()
-                            from unnest(:causes::text[]) as settled (cause)
-                            order by cause
-                            on conflict (cause) do nothing)
-                        update mail
-                        set status = 'WITHDRAWN', claim = null
-                        where cause = any(:causes::text[])
-                          and %s
-                          and handed_at is null
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
-                        """
-                                .formatted(endsWithCause("mail", "sent_count")))
-                .param("causes", texts(causes, cause -> cause))
-                .update();
-    }
-
-    /// Returns the SQL condition that a mail is obsolete because its cause is settled. The first
-    /// part spares most kinds of mail the lookup.
-    public static String isSettled(String mail, String sentCount) {
-        return "%s and exists (select 1 from settled_cause s where s.cause = %s.cause)"
-                .formatted(endsWithCause(mail, sentCount), mail);
-    }
-
-    /// Settling a cause withdraws its reminders, and the requests to pay that were never sent. All
-    /// arguments are SQL.
-    private static String endsWithCause(String mail, String sentCount) {
-        return "(%s.expires_at is not null or %s.kind in (%s) and %s = 0)"
-                .formatted(mail, mail, REQUESTS_TO_PAY, sentCount);
-    }
-
-    /// Withdraws the unsent mails that ask to pay these orders online. Unlike [#settle], this
-    /// leaves room for the reminder of a direct payment.
-    public void withdrawRequestsToPay(Collection<OrderId> orders) {
-        if (orders.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        update mail
-                        set status = 'WITHDRAWN', claim = null
-                        where cause = any(:orders::text[]) and kind in (%s, 'PAYMENT_REMINDER')
-                          and handed_at is null
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
-                        """
-                                .formatted(REQUESTS_TO_PAY))
-                .param("orders", texts(orders, id -> id))
-                .update();
-    }
-
-    /// Holds back the unsent requests to pay while their customers are on the provider's page.
-    public void postponeRequestsToPay(List<PaymentPageOpened> payments) {
-        if (payments.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        update mail
-                        set due_at = paying.until, asked_at = paying.until
-                        from unnest(:orders::text[], :times::timestamptz[]) as paying (order_id, until)
-                        where cause = paying.order_id and kind in (%s)
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING') and due_at < paying.until
-                        """
-                                .formatted(REQUESTS_TO_PAY))
-                .param("orders", texts(payments, PaymentPageOpened::orderId))
-                .param(
-                        "times",
-                        texts(
-                                payments,
-                                it ->
-                                        Mail.Schedule.afterProvider(
-                                                it.openedAt(), it.paymentDueAt())))
-                .update();
-    }
-
-    /// Moves the payment deadline in the mails about these orders. Mails that are sent from now on
-    /// state the new deadline, and an unsent reminder is postponed by the same amount.
-    public void extendPayments(List<PaymentExtended> extensions) {
-        var deadlines = extensions.stream().map(it -> Map.entry(it.orderId(), it.paymentDueAt()));
-        extend(
-                "paymentDueAt",
-                List.of(
-                        MailKind.ORDER_ACCEPTED,
-                        MailKind.RESERVATION_SERVED,
-                        MailKind.PAYMENT_REMINDER,
-                        MailKind.DIRECT_PAYMENT_REMINDER),
-                deadlines);
-    }
-
-    /// Postpones the reminders to collect these orders, and moves the deadline in them.
-    public void extendPickups(List<OrderReady> extensions) {
-        var deadlines = extensions.stream().map(it -> Map.entry(it.orderId(), it.collectBy()));
-        extend("collectBy", List.of(MailKind.PICKUP_REMINDER), deadlines);
-    }
-
-    /// Puts the new address into the reminder to collect an order, if that is older and still
-    /// waits.
-    public void moveReminder(String cause, StoreMoved moved) {
-        var store =
-                Map.of(
-                        "storeName",
-                        moved.storeName(),
-                        "storeAddress",
-                        moved.storeAddress(),
-                        "storeHours",
-                        moved.storeHours());
-        jdbc.sql(
-                        """
-                        update mail
-                        set facts = (facts::jsonb || :store::jsonb)::json, told_version = :version
-                        where cause = :cause and told_version < :version
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING')
-                        """)
-                .param("store", json.writeValueAsString(store))
-                .param("cause", cause)
-                .param("version", moved.version())
-                .update();
-    }
-
-    /// @param fact the name of the deadline in the content of these kinds of mails
-    private void extend(
-            String fact, List<MailKind> kinds, Stream<Map.Entry<OrderId, Instant>> deadlines) {
-        Map<OrderId, Instant> latest =
-                deadlines.collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey,
-                                Map.Entry::getValue,
-                                BinaryOperator.maxBy(Instant::compareTo)));
-        if (latest.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        update mail
-                        set facts = jsonb_set(facts::jsonb, array[:fact::text],
-                                              to_jsonb(extended.due_text))::json,
-                            due_at = case when expires_at is not null and status = 'PENDING'
-                                          then due_at + (extended.due - expires_at)
-                                          else due_at
-                                     end,
-                            asked_at = case when expires_at is not null and status = 'PENDING'
-                                            then asked_at + (extended.due - expires_at)
-                                            else asked_at
-                                       end,
-                            expires_at = case when expires_at is not null then extended.due end
-                        from (
-                            select id as locked_id, due_text, due_text::timestamptz as due
-                            from unnest(:orders::text[], :dues::text[]) as wanted (order_id, due_text)
-                            join mail on cause in (order_id, order_id || '/pickup')
-                            where kind = any(:kinds::text[])
-                              and (facts ->> :fact::text)::timestamptz < due_text::timestamptz
-                            order by id
-                            for update of mail) as extended
-                        where id = locked_id
-                        """)
-                .param("fact", fact)
-                .param("kinds", texts(kinds, kind -> kind))
-                .param("orders", texts(latest.keySet(), id -> id))
-                .param("dues", texts(latest.values(), due -> due))
-                .update();
-    }
-
-    /// Deletes settled causes after a day: by then no message about them is still on its way.
-    public int deleteSettledCauses() {
-        return jdbc.sql(
-                        """
-                        delete from settled_cause
-                        where cause in (select cause
-                                        from settled_cause
-                                        where settled_at < now() - interval '1 day'
-                                        order by settled_at
-                                        limit 10000
-                                        for update skip locked)
-                        """)
-                .update();
-    }
-
-    /// Deletes the reminder about this cause, if it is older than this version and still waits.
-    /// Unlike [#settle], this leaves room for another reminder about the same cause.
-    public void deleteReminder(String cause, long version) {
-        jdbc.sql(
-                        """
-                        delete from mail
-                        where cause = :cause and told_version < :version and expires_at is not null
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING')
-                          and not exists (select from mail_resend where mail_id = mail.id)
-                        """)
-                .param("cause", cause)
-                .param("version", version)
-                .update();
-    }
-
     /// Withdraws a customer's unsent mails of one kind.
     ///
     /// @return how many were withdrawn
     public int withdraw(CustomerId customer, MailKind kind, String causePrefix) {
         return jdbc.sql(
-                        """
-                        update mail
-                        set status = 'WITHDRAWN', claim = null
-                        where customer_id = :customer
-                          and kind = :kind
-                          and starts_with(cause, :prefix)
-                          and handed_at is null
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
-                        """)
+                        WITHDRAW_UNSENT
+                                + "and customer_id = :customer and kind = :kind"
+                                + " and starts_with(cause, :prefix)")
                 .param("customer", customer.value())
                 .param("kind", kind.name())
                 .param("prefix", causePrefix)
@@ -362,15 +165,7 @@ public class Mails {
 
     /// Withdraws all unsent mails about this cause.
     public void withdrawAll(String cause) {
-        jdbc.sql(
-                        """
-                        update mail
-                        set status = 'WITHDRAWN', claim = null
-                        where cause = :cause and handed_at is null
-                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
-                        """)
-                .param("cause", cause)
-                .update();
+        jdbc.sql(WITHDRAW_UNSENT + "and cause = :cause").param("cause", cause).update();
     }
 
     /// Replaces the content of the mails about this cause that still wait.
@@ -452,49 +247,6 @@ public class Mails {
                 .param("feedback", feedback)
                 .param("id", id.value())
                 .update();
-    }
-
-    /// Makes a mail due again that is SENT, FAILED, IN_DOUBT or SUPPRESSED, and records who asked
-    /// for it.
-    ///
-    /// @return false if it has another status, has expired, or cannot be delivered
-    public boolean resend(MailId id, String requestedBy) {
-        int resent =
-                jdbc.sql(
-                                """
-                                with before as (
-                                    select m.id, m.status, m.attempts, m.message_id, m.last_error
-                                    from mail m
-                                    left join customer c on c.id = m.customer_id
-                                    where m.id = :id
-                                      and m.status in ('SENT', 'FAILED', 'IN_DOUBT', 'SUPPRESSED')
-                                      and not coalesce(c.has_left, false)
-                                      and not exists (
-                                          select 1
-                                          from mail_suppression s
-                                          where s.address = lower(coalesce(m.address, c.email))
-                                            and s.lifted_at is null)
-                                      and (m.expires_at is null
-                                           or m.expires_at > clock_timestamp())
-                                    for update of m),
-                                again as (
-                                    update mail m
-                                    set status = 'PENDING', attempts = 0, claim = null,
-                                        handed_at = null, priority = default,
-                                        due_at = clock_timestamp(), asked_at = clock_timestamp()
-                                    from before
-                                    where m.id = before.id)
-                                insert into mail_resend (
-                                    mail_id, requested_by, requested_at, previous_status,
-                                    previous_attempts, previous_message_id, previous_error)
-                                select id, :requestedBy, clock_timestamp(), status, attempts,
-                                       message_id, last_error
-                                from before
-                                """)
-                        .param("id", id.value())
-                        .param("requestedBy", requestedBy)
-                        .update();
-        return resent > 0;
     }
 
     public static MailId id(ResultSet row, int number) throws SQLException {

@@ -17,6 +17,7 @@ import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.OrderReminders;
 import com.winemall.notification.restock.RestockNotices;
 import com.winemall.notification.webhook.OrderWebhooks;
 import com.winemall.settings.CurrentSettings;
@@ -41,6 +42,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     private final OrderWebhooks webhooks;
     private final Mails mails;
+    private final OrderReminders reminders;
     private final WinnersMails winners;
     private final MailQueries queries;
     private final RestockNotices notices;
@@ -51,6 +53,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     OrderOutcomeListener(
             OrderWebhooks webhooks,
             Mails mails,
+            OrderReminders reminders,
             WinnersMails winners,
             MailQueries queries,
             RestockNotices notices,
@@ -61,6 +64,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         super(Topics.ORDER_OUTCOMES, "mail", retention);
         this.webhooks = webhooks;
         this.mails = mails;
+        this.reminders = reminders;
         this.winners = winners;
         this.queries = queries;
         this.notices = notices;
@@ -78,6 +82,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     @Override
     protected void handle(List<OrderOutcome> outcomes) {
+        mails.lock();
         var deadlines = missedDeadlines(outcomes);
         List<Mail> wanted = new ArrayList<>();
         Map<MailId, OrderCanceled> outOfStock = new HashMap<>();
@@ -123,7 +128,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         // subscriptions.
         notices.outOfStock(outOfStock.values());
         notices.ordered(only(OrderCompleted.class, outcomes), Set.copyOf(accepted.values()));
-        mails.settle(settled);
+        reminders.settle(settled);
     }
 
     /// A winner of a release with only minutes to pay is on the page, and is asked to pay only

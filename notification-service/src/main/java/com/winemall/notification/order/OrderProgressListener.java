@@ -11,6 +11,7 @@ import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.OrderReminders;
 import com.winemall.notification.webhook.OrderWebhooks;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
@@ -31,6 +32,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     private final OrderWebhooks webhooks;
     private final Mails mails;
+    private final OrderReminders reminders;
     private final MailSettings settings;
     private final CurrentSettings shop;
     private final NewOrderRecipients recipients;
@@ -39,6 +41,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     OrderProgressListener(
             OrderWebhooks webhooks,
             Mails mails,
+            OrderReminders reminders,
             MailSettings settings,
             CurrentSettings shop,
             NewOrderRecipients recipients,
@@ -47,6 +50,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         super(Topics.ORDER_EVENTS, "orders", retention);
         this.webhooks = webhooks;
         this.mails = mails;
+        this.reminders = reminders;
         this.shop = shop;
         this.settings = settings;
         this.recipients = recipients;
@@ -67,9 +71,10 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     @Override
     protected void handle(List<OrderEvent> events) {
+        mails.lock();
         settle(events);
         var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
-        notReady.forEach(it -> mails.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
+        notReady.forEach(it -> reminders.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
         mails.write(
                 Stream.concat(
                                 events.stream()
@@ -78,11 +83,11 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
         only(OrderEvent.StoreMoved.class, events)
-                .forEach(it -> mails.moveReminder(OrderMails.pickupCauseOf(it), it));
+                .forEach(it -> reminders.moveReminder(OrderMails.pickupCauseOf(it), it));
         replaceReminders(only(OrderEvent.WayToPayChosen.class, events));
-        mails.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
-        mails.extendPayments(only(OrderEvent.PaymentExtended.class, events));
-        mails.extendPickups(
+        reminders.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
+        reminders.extendPayments(only(OrderEvent.PaymentExtended.class, events));
+        reminders.extendPickups(
                 only(OrderEvent.OrderReady.class, events).stream()
                         .filter(OrderEvent.OrderReady::extended)
                         .toList());
@@ -92,12 +97,13 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// events do to reminders.
     void writeMissing(List<RestatedEvent> restated) {
         var events = restated.stream().map(RestatedEvent::event).toList();
+        mails.lock();
         settle(events);
         mails.write(
                 restated.stream()
                         .flatMap(it -> toCustomer(it.event(), OrderMails.causeOf(it)))
                         .toList());
-        mails.extendPickups(only(OrderEvent.OrderReady.class, events));
+        reminders.extendPickups(only(OrderEvent.OrderReady.class, events));
     }
 
     /// Only the last choice of each order gets a reminder. Its cause is the order itself, so that a
@@ -110,8 +116,8 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                         OrderEvent::orderId,
                                         it -> it,
                                         (a, b) -> a.version() > b.version() ? a : b));
-        mails.withdrawRequestsToPay(latest.keySet());
-        latest.forEach((order, choice) -> mails.deleteReminder(order.toString(), choice.version()));
+        reminders.withdrawRequestsToPay(latest.keySet());
+        latest.forEach((order, choice) -> reminders.deleteReminder(order.toString(), choice.version()));
         mails.write(latest.values().stream().flatMap(this::reminderToPay).toList());
     }
 
@@ -141,7 +147,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     }
 
     private void settle(List<OrderEvent> events) {
-        mails.settle(
+        reminders.settle(
                 events.stream()
                         .flatMap(OrderProgressListener::settled)
                         .collect(Collectors.toSet()));

@@ -11,6 +11,7 @@ import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.OrderReminders;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
@@ -184,7 +185,7 @@ class MailClaims {
                                         LATER_OUTDATES_EARLIER,
                                         MailPriority.RANKS,
                                         MailRetention.WITHOUT_ADDRESS,
-                                        Mails.isSettled("m", "m.sent_count")))
+                                        OrderReminders.isSettled("m", "m.sent_count")))
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
                 .param("offers", texts(MailKind.OFFERS, kind -> kind))

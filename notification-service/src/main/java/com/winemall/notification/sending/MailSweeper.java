@@ -8,8 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Every 5 seconds: finds mails in doubt and mails whose address is known by now, and deletes
-/// settled causes that are old.
+/// Finds the mails that are in doubt, and those whose address is known by now.
 @Component
 class MailSweeper implements DueRows {
 
@@ -46,7 +45,6 @@ class MailSweeper implements DueRows {
                             "mail in doubt: the sending instance crashed during the call to the provider");
         }
         mails.releaseOverlooked();
-        mails.deleteSettledCauses();
         return 0;
     }
 }

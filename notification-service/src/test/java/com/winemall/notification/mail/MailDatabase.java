@@ -20,6 +20,8 @@ public final class MailDatabase {
     public final JdbcClient jdbc;
     public final TransactionTemplate transaction;
     public final Mails mails;
+    public final OrderReminders reminders;
+    public final MailResends resends;
     public final MailQueries queries;
 
     private MailDatabase() {
@@ -36,6 +38,8 @@ public final class MailDatabase {
         jdbc = JdbcClient.create(dataSource);
         transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
         mails = new Mails(jdbc, UuidCreator::getTimeOrderedEpoch);
+        reminders = new OrderReminders(jdbc);
+        resends = new MailResends(jdbc);
         queries = new MailQueries(jdbc);
     }
 

@@ -46,8 +46,11 @@ class MailSenderIT {
         var settings = settings(Map.of("per-second", "50"));
         database.write(mails(100));
 
+        long began = System.nanoTime();
         var first = claim(settings, 15);
         var second = claim(settings, 100);
+        var third = claim(settings, 100);
+        long tookMillis = Duration.ofNanos(System.nanoTime() - began).toMillis();
 
         assertThat(first)
                 .extracting(mail -> mail.sendIn().toMillis())
@@ -55,7 +58,8 @@ class MailSenderIT {
         // What is left of the next 500 ms; the clock goes on between the claims.
         assertThat(second).hasSizeBetween(9, 25);
         assertThat(second.getFirst().sendIn()).isBetween(Duration.ZERO, Duration.ofMillis(300));
-        assertThat(claim(settings, 100)).hasSizeLessThan(15);
+        assertThat(first.size() + second.size() + third.size())
+                .isLessThanOrEqualTo((int) ((500 + tookMillis) / 20) + 2);
     }
 
     @Test
@@ -517,7 +521,7 @@ class MailSenderIT {
     }
 
     private boolean resend(Mail mail) {
-        return database.transaction.execute(_ -> database.mails.resend(mail.id(), "Tester"));
+        return database.transaction.execute(_ -> database.resends.resend(mail.id(), "Tester"));
     }
 
     private List<Mail> mails(int count) {

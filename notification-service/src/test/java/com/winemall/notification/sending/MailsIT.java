@@ -11,6 +11,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.content.OrderMail.OrderAccepted;
@@ -25,10 +26,13 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.SendResult;
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -107,13 +111,16 @@ class MailsIT {
     void waiting_mails_are_counted_by_kind_with_the_age_of_the_oldest() {
         var customer = database.customer("ko");
         database.write(List.of(mailTo(customer), mailTo(customer), mailTo(newCustomer())));
-        database.jdbc.sql("update mail set asked_at = now() - interval '90.7 seconds'").update();
+        var age = Duration.ofSeconds(90);
+        long began = System.nanoTime();
+        database.jdbc.sql("update mail set asked_at = now() - interval '90 seconds'").update();
 
-        assertThat(database.queries.waiting())
-                .isEqualTo(
-                        Map.of(
-                                MailKind.ORDER_ACCEPTED,
-                                new MailQueries.Waiting(2, Duration.ofSeconds(90))));
+        var waiting = database.queries.waiting();
+
+        assertThat(waiting).containsOnlyKeys(MailKind.ORDER_ACCEPTED);
+        assertThat(waiting.get(MailKind.ORDER_ACCEPTED).mails()).isEqualTo(2);
+        assertThat(waiting.get(MailKind.ORDER_ACCEPTED).oldestAge())
+                .isBetween(age, age.plusNanos(System.nanoTime() - began));
         assertThat(database.count(MailStatus.WAITING_FOR_ADDRESS)).isEqualTo(1);
     }
 
@@ -396,8 +403,28 @@ class MailsIT {
                         "update settled_cause set settled_at = now() - interval '25 hours' where cause = 'old'")
                 .update();
 
-        assertThat(mails.deleteSettledCauses()).isEqualTo(1);
-        assertThat(mails.deleteSettledCauses()).isZero();
+        new Housekeeping(List.of(), database.jdbc, Clock.systemUTC()).tidy(database.reminders);
+
+        assertThat(database.jdbc.sql("select cause from settled_cause").query(String.class).list())
+                .containsExactly("new");
+    }
+
+    @Test
+    void more_time_to_pay_also_postpones_a_reminder_that_waits_for_its_address() {
+        var customer = newCustomer();
+        var deadline = in(60).truncatedTo(ChronoUnit.SECONDS);
+        var reminder = SomeMails.reminderOf(SomeMails.ORDER.toString(), customer, in(-1), deadline);
+        database.write(List.of(reminder));
+
+        var later = deadline.plus(Duration.ofHours(1));
+        database.reminders.extendPayments(
+                List.of(new PaymentExtended(SomeMails.ORDER, 2, later, later)));
+        insert(customer);
+        mails.release(Set.of(customer));
+
+        assertThat(claim()).isEmpty();
+        assertThat(database.count("status = 'PENDING' and expires_at - due_at < '2 minutes'"))
+                .isOne();
     }
 
     @Test
@@ -451,7 +478,7 @@ class MailsIT {
     }
 
     private int settle(String... causes) {
-        return database.transaction.execute(_ -> mails.settle(Set.of(causes)));
+        return database.transaction.execute(_ -> database.reminders.settle(Set.of(causes)));
     }
 
     private static List<ClaimedMail> only(List<ClaimedMail> claimed, Mail mail) {
@@ -478,7 +505,7 @@ class MailsIT {
     }
 
     private boolean resend(Mail mail) {
-        return database.transaction.execute(_ -> mails.resend(mail.id(), "Tester"));
+        return database.transaction.execute(_ -> database.resends.resend(mail.id(), "Tester"));
     }
 
     private void insert(CustomerId customer) {

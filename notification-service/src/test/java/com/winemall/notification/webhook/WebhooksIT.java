@@ -16,6 +16,7 @@ import com.winemall.starter.messaging.Received;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
 import com.winemall.starter.web.Paging;
+import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.json.JsonMapper;
 
+@NeedsBackends
 @Tag("slow")
 class WebhooksIT {
 
