@@ -190,7 +190,9 @@ public final class Member extends EntityWithAssignedId<UUID> {
     public void identifyAsAdult(byte[] hash, @Nullable Instant countsFrom) {
         adult = true;
         identityHash = hash.clone();
-        countFrom(countsFrom);
+        if (countsFrom != null) {
+            countFrom(countsFrom);
+        }
     }
 
     public AccountPeriod period() {
@@ -392,9 +394,11 @@ public final class Member extends EntityWithAssignedId<UUID> {
     }
 
     /// Sets the time from which the account can take part in new sales and campaigns. It is needed
-    /// if the mailbox or the person had another account before.
-    public void countFrom(@Nullable Instant from) {
-        periodFrom = from;
+    /// if the mailbox or the person had another account before. If both had, the later time counts.
+    public void countFrom(Instant from) {
+        if (periodFrom == null || from.isAfter(periodFrom)) {
+            periodFrom = from;
+        }
     }
 
     /// @param confirmed replaces the current address if it is another one

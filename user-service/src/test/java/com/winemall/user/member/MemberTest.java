@@ -37,4 +37,23 @@ class MemberTest {
 
         assertThat(member.confirmedAt()).isEqualTo(CREATED);
     }
+
+    @Test
+    void a_first_identification_keeps_the_limit_of_a_mailbox_that_had_an_account() {
+        member.countFrom(CONFIRMED);
+
+        member.identifyAsAdult(new byte[] {1}, null);
+
+        assertThat(member.period().from()).isEqualTo(CONFIRMED);
+    }
+
+    @Test
+    void confirming_a_former_mailbox_does_not_shorten_the_wait_of_a_known_person() {
+        var afterTokensOfEarlierAccount = CONFIRMED.plusSeconds(900);
+        member.identifyAsAdult(new byte[] {1}, afterTokensOfEarlierAccount);
+
+        member.countFrom(CONFIRMED);
+
+        assertThat(member.period().from()).isEqualTo(afterTokensOfEarlierAccount);
+    }
 }
