@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
-import com.winemall.user.email.EmailTokens;
+import com.winemall.user.email.PasswordChanges;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
@@ -13,10 +13,8 @@ import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.member.VerifiedPassword;
-import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
-import com.winemall.user.session.Sessions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,30 +29,24 @@ class UpdateProfileHandler {
 
     private static final Logger log = LoggerFactory.getLogger(UpdateProfileHandler.class);
 
-    private final Passkeys passkeys;
     private final Members members;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
-    private final Sessions sessions;
-    private final EmailTokens tokens;
+    private final PasswordChanges passwordChanges;
     private final MemberEvents events;
     private final TransactionOperations transaction;
 
     UpdateProfileHandler(
-            Passkeys passkeys,
             Members members,
             PasswordVerifier verifier,
             Passwords passwords,
-            Sessions sessions,
-            EmailTokens tokens,
+            PasswordChanges passwordChanges,
             MemberEvents events,
             TransactionOperations transaction) {
-        this.passkeys = passkeys;
         this.members = members;
         this.verifier = verifier;
         this.passwords = passwords;
-        this.sessions = sessions;
-        this.tokens = tokens;
+        this.passwordChanges = passwordChanges;
         this.events = events;
         this.transaction = transaction;
     }
@@ -68,10 +60,7 @@ class UpdateProfileHandler {
         var hash = passwords.hash(newPassword);
         return transaction.execute(_ -> {
             var member = verifier.lock(verified);
-            member.changePassword(hash);
-            passkeys.removeAll(member.id());
-            sessions.endAll(member.id(), member.version());
-            tokens.deleteAll(member.id());
+            passwordChanges.change(member, hash);
             log.atInfo().addKeyValue("customerId", member.id()).log("password changed");
             return apply(update, member);
         });

@@ -12,11 +12,9 @@ import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
-import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
-import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,38 +39,35 @@ class ResetPasswordController {
 
     private static final Logger log = LoggerFactory.getLogger(ResetPasswordController.class);
 
-    private final Passkeys passkeys;
     private final Members members;
     private final EmailTokens tokens;
     private final MailboxQuota quota;
     private final ClaimAccountHandler claimAccount;
     private final Passwords passwords;
     private final LoginAttempts attempts;
-    private final Sessions sessions;
+    private final PasswordChanges passwordChanges;
     private final MemberEvents events;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     ResetPasswordController(
-            Passkeys passkeys,
             Members members,
             EmailTokens tokens,
             MailboxQuota quota,
             ClaimAccountHandler claimAccount,
             Passwords passwords,
             LoginAttempts attempts,
-            Sessions sessions,
+            PasswordChanges passwordChanges,
             MemberEvents events,
             TransactionOperations transaction,
             Clock clock) {
-        this.passkeys = passkeys;
         this.members = members;
         this.tokens = tokens;
         this.quota = quota;
         this.claimAccount = claimAccount;
         this.passwords = passwords;
         this.attempts = attempts;
-        this.sessions = sessions;
+        this.passwordChanges = passwordChanges;
         this.events = events;
         this.transaction = transaction;
         this.clock = clock;
@@ -130,10 +125,7 @@ class ResetPasswordController {
             var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
             // Another request may have used the token before this one got the lock.
             tokens.find(body.token(), Purpose.RESET_PASSWORD);
-            tokens.deleteAll(member.id());
-            member.changePassword(hash);
-            passkeys.removeAll(member.id());
-            sessions.endAll(member.id(), member.version());
+            passwordChanges.change(member, hash);
             members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");
         });

@@ -1,0 +1,30 @@
+package com.winemall.user.email;
+
+import com.winemall.user.member.Member;
+import com.winemall.user.passkey.Passkeys;
+import com.winemall.user.session.Sessions;
+import org.springframework.stereotype.Component;
+
+/// Replaces a password, and ends every other way into the account: its logins, its passkeys and the
+/// links in its mails. A stranger who knew the old password may have any of them.
+@Component
+public class PasswordChanges {
+
+    private final Passkeys passkeys;
+    private final Sessions sessions;
+    private final EmailTokens tokens;
+
+    PasswordChanges(Passkeys passkeys, Sessions sessions, EmailTokens tokens) {
+        this.passkeys = passkeys;
+        this.sessions = sessions;
+        this.tokens = tokens;
+    }
+
+    /// @param member locked; the caller stores it afterwards
+    public void change(Member member, String newHash) {
+        member.changePassword(newHash);
+        passkeys.removeAll(member.id());
+        sessions.endAll(member.id(), member.version());
+        tokens.deleteAll(member.id());
+    }
+}
