@@ -51,18 +51,22 @@ final class ResetPasswordCommand
                             .param("key", new EmailAddress(email).key())
                             .query(UUID.class)
                             .optional();
-            member.ifPresent(id ->
-                    jdbc.sql("delete from second_factor where customer_id = :id")
-                            .param("id", id)
-                            .update());
-            return member.flatMap(id ->
-                    context.getBean(EmailTokens.class)
-                            .create(
-                                    new CustomerId(id),
-                                    Purpose.RESET_PASSWORD,
-                                    email,
-                                    EmailTokens.AskedBy.STAFF,
-                                    () -> true));
+            var token =
+                    member.flatMap(id ->
+                            context.getBean(EmailTokens.class)
+                                    .create(
+                                            new CustomerId(id),
+                                            Purpose.RESET_PASSWORD,
+                                            email,
+                                            EmailTokens.AskedBy.STAFF,
+                                            () -> true));
+            // A command that fails leaves the account as it was.
+            if (token.isPresent()) {
+                jdbc.sql("delete from second_factor where customer_id = :id")
+                        .param("id", member.orElseThrow())
+                        .update();
+            }
+            return token;
         }
     }
 
