@@ -188,28 +188,6 @@ class NotificationServiceIT {
         return OtherVersions.send(topic, "notification-service." + consumer, (_, _) -> {});
     }
 
-    /// Without the lock, two of them could change the same mails in opposite orders.
-    @Test
-    void the_consumers_that_change_each_others_mails_take_turns(
-            @Autowired Mails mails, @Autowired TransactionOperations transaction) {
-        var waiting =
-                """
-                select count(*) from pg_stat_activity
-                where datname = current_database() and wait_event = 'advisory'
-                """;
-
-        transaction.executeWithoutResult(_ -> {
-            mails.lock();
-            USERS.send(registered("Jane", "en"));
-            OUTCOMES.send(completed(order));
-            ORDERS.send(new OrderEvent.PaymentExtended(newOrder(), 2, DUE, DUE));
-            await().atMost(Duration.ofSeconds(25))
-                    .until(() -> jdbc.sql(waiting).query(Integer.class).single() == 3);
-        });
-
-        assertThat(awaitMail().text()).contains("Jane");
-    }
-
     @Test
     void a_korean_customer_gets_a_mail_about_an_accepted_order() {
         USERS.send(registered("김하늘", "ko"));

@@ -61,7 +61,6 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                 .sorted(comparingLong(CustomerCopy::version))
                 .forEach(copy -> newest.put(copy.id(), copy));
         if (!newest.isEmpty()) {
-            mails.lock();
             retention.forgetAddresses(
                     newest.values().stream()
                             .filter(CustomerCopy::hasLeft)

@@ -47,21 +47,6 @@ public class Mails {
         return new MailId(ids.next());
     }
 
-    /// Takes the lock that a transaction needs to change mails which another consumer has written.
-    /// Call it before the transaction writes or changes any mail.
-    ///
-    /// The polls about outcomes, orders and customers change the same rows in several statements,
-    /// so sorting the rows of each statement would not keep them from deadlocking. The timeout
-    /// frees the lock of an instance that has vanished in the middle of its transaction.
-    public void lock() {
-        jdbc.sql(
-                        """
-                        select pg_advisory_xact_lock(hashtext('changing mails')),
-                               set_config('idle_in_transaction_session_timeout', '30s', true)
-                        """)
-                .query(_ -> {});
-    }
-
     /// Writes mails in the transaction that makes their cause known, once for each kind, cause and
     /// addressee. Rows are inserted in the order of their causes: instances that get the same
     /// messages in a rebalance cannot deadlock.

@@ -24,7 +24,11 @@ import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Withdraws, postpones and corrects the mails that ask a customer to pay or to collect an order,
-/// while they wait. Several consumers change these rows, so the caller holds the [Mails#lock].
+/// while they wait.
+///
+/// Several consumers change these rows, and two that catch up after an outage can deadlock.
+/// PostgreSQL then ends one poll, which is repeated. A common lock would prevent that, but only one
+/// instance could then write mails at a time.
 @Repository
 public class OrderReminders implements KeepsRows {
 

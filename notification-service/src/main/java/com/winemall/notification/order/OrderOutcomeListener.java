@@ -82,7 +82,6 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     @Override
     protected void handle(List<OrderOutcome> outcomes) {
-        mails.lock();
         var deadlines = missedDeadlines(outcomes);
         List<Mail> wanted = new ArrayList<>();
         Map<MailId, OrderCanceled> outOfStock = new HashMap<>();

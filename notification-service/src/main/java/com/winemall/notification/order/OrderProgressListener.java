@@ -71,7 +71,6 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     @Override
     protected void handle(List<OrderEvent> events) {
-        mails.lock();
         settle(events);
         var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
         notReady.forEach(it -> reminders.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
@@ -97,7 +96,6 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// events do to reminders.
     void writeMissing(List<RestatedEvent> restated) {
         var events = restated.stream().map(RestatedEvent::event).toList();
-        mails.lock();
         settle(events);
         mails.write(
                 restated.stream()
