@@ -98,7 +98,8 @@ class KnownSettingsTest {
                 "deploy/k8s/README.md",
                 "deploy/k8s/setup/secrets",
                 "testing/whole-shop/pom.xml",
-                "docs/merchant.md",
+                "docs/installation.md",
+                "docs/operations.md",
                 "docs/settings.md"
             })
     void no_script_or_document_names_a_variable_that_would_stop_the_start(String file) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/// The gateway behind nginx, configured as `docs/merchant.md` says. Only the ports and the paths
+/// The gateway behind nginx, configured as `docs/operations.md` says. Only the ports and the paths
 /// differ, and there is no HTTPS.
 @ShopTest
 @Tag("nightly")
@@ -184,7 +184,7 @@ class CacheInFrontIT {
 
     private String configuration() throws IOException {
         var documented =
-                Files.readString(Path.of("../../docs/merchant.md"))
+                Files.readString(Path.of("../../docs/operations.md"))
                         .split("```nginx", 2)[1]
                         .split("```", 2)[0];
         var temporary =

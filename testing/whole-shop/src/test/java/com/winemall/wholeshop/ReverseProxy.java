@@ -14,12 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/merchant.md` says. Only the host
+/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/operations.md` says. Only the host
 /// and the paths differ, it listens on the loopback interface, and HAProxy takes fewer connections.
 final class ReverseProxy implements AutoCloseable {
 
     private static final URI SHOP = URI.create(OpenMall.SHOP_URL);
-    private static final Path DOCUMENT = Path.of("../../docs/merchant.md");
+    private static final Path DOCUMENT = Path.of("../../docs/operations.md");
 
     private final Process process;
 
