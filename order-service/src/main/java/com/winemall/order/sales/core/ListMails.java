@@ -123,12 +123,10 @@ final class ListMails {
                 .toList();
     }
 
+    /// As in [LockedShare], the minimum yields to a small share, but not to earlier orders.
     private static @Nullable Integer minimum(List<LockedSale> items, CustomerId customer) {
-        int left =
-                items.stream()
-                        .mapToInt(it -> it.list().holdings().left(customer) * packSize(it))
-                        .sum();
-        return aboveOne(Math.min(items.getFirst().plan.minimumBottles(), left));
+        int offered = items.stream().mapToInt(it -> quantity(it, customer) * packSize(it)).sum();
+        return aboveOne(Math.min(items.getFirst().plan.minimumBottles(), offered));
     }
 
     private static int quantity(LockedSale item, CustomerId customer) {

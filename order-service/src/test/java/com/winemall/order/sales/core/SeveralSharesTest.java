@@ -133,6 +133,18 @@ class SeveralSharesTest {
     }
 
     @Test
+    void an_offer_that_is_sent_again_after_an_order_names_the_whole_minimum() {
+        open();
+        take(KIM, Map.of(RED, 1, WHITE, 2));
+
+        list(List.of(3, 2), List.of(0, 1));
+
+        assertThat(red.notices)
+                .map(it -> ((AllocationOffered) it).minimumBottles())
+                .containsExactly(3);
+    }
+
+    @Test
     void a_case_counts_as_its_bottles() {
         red.packSize = 3;
         open();
