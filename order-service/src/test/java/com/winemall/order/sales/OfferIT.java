@@ -77,7 +77,7 @@ class OfferIT {
             assertThat(shop.customer.get(wish).number("quantity")).isZero();
             assertThat(each(merchant.view(event), "remaining")).containsExactly("6", "8", "8");
 
-            var one = calledOff(event, "?productId=" + red);
+            var one = calledOff(event, "?productId=" + red, "Corked.");
 
             assertThat(one.number("cancelled")).isEqualTo(2);
             assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(2 * PRICE);
@@ -92,11 +92,11 @@ class OfferIT {
             assertThat(each(rest, "status")).containsExactly("CLOSED", "OPEN", "OPEN");
             ordered(event, shop.newCustomer(), sweet);
 
-            var all = calledOff(event, "");
+            var all = calledOff(event, "", "Flooded.");
 
             assertThat(all.number("cancelled")).isEqualTo(3);
             assertThat(all.number("told")).isEqualTo(2);
-            assertThat(merchant.view(event).text("calledOff")).isEqualTo("Corked.");
+            assertThat(merchant.view(event).text("calledOff")).isEqualTo("Flooded.");
             assertThat(
                             notices.await(
                                     4,
@@ -276,9 +276,9 @@ class OfferIT {
         return order;
     }
 
-    private Answer calledOff(SaleId event, String query) {
+    private Answer calledOff(SaleId event, String query, String message) {
         var path = "/api/events/" + event + "/cancellation" + query;
-        shop.admin.post(path, "{\"message\":\"Corked.\"}").expect(200);
+        shop.admin.post(path, "{\"message\":\"%s\"}".formatted(message)).expect(200);
         return await().until(() -> shop.admin.get(path), it -> it.at("finished").asBoolean());
     }
 

@@ -91,9 +91,7 @@ class AllocationController {
                         plan.endsAt(),
                         Collections.min(items.stream().map(OwnItem::status).toList()),
                         plan.message(),
-                        items.stream().allMatch(it -> it.calledOff() != null)
-                                ? first.calledOff()
-                                : null,
+                        offer.cancellationMessage(),
                         first.share(),
                         plan.minimumBottles() == 0 ? null : plan.minimumBottles(),
                         items));

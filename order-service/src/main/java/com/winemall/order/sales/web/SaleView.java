@@ -7,6 +7,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolView;
 import com.winemall.order.sales.core.BallotEntryRules;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
@@ -97,7 +98,7 @@ record SaleView(
     }
 
     /// Joins the views of the items. The offer has the status of the item that is most open.
-    static SaleView ofOffer(List<SaleView> items, @Nullable BallotView ballot) {
+    static SaleView ofOffer(Offer offer, List<SaleView> items, @Nullable BallotView ballot) {
         var order =
                 List.of(
                         Status.PAUSED,
@@ -115,7 +116,7 @@ record SaleView(
                 leading.reason,
                 first.available,
                 first.missing,
-                items.stream().allMatch(it -> it.calledOff != null) ? first.calledOff : null,
+                offer.cancellationMessage(),
                 first.remaining,
                 first.waiting,
                 first.unpaid,

@@ -54,7 +54,7 @@ public class SaleViews {
     }
 
     SaleView of(Offer offer) {
-        return SaleView.ofOffer(of(offer.items()), ballots.viewOf(offer, clock.instant()));
+        return SaleView.ofOffer(offer, of(offer.items()), ballots.viewOf(offer, clock.instant()));
     }
 
     /// Reads all pools at once.
@@ -65,6 +65,7 @@ public class SaleViews {
         return offers.stream()
                 .map(offer ->
                         SaleView.ofOffer(
+                                offer,
                                 offer.items().stream().map(Sale::id).map(items::get).toList(),
                                 ballots.viewOf(offer, clock.instant())))
                 .toList();
