@@ -151,7 +151,7 @@ public class EnterReleaseHandler {
                 entry.key(),
                 entry.offer().items().stream()
                         .filter(it -> minimum > 0 || entry.quantityOf(it) > 0)
-                        .map(it -> line(entry, it))
+                        .map(it -> line(entry, it, minimum))
                         .toList(),
                 minimum,
                 entry.acceptsFewer(),
@@ -160,11 +160,12 @@ public class EnterReleaseHandler {
                 entry.sale().plan().safeguards().lottery());
     }
 
-    private Arrival.Line line(EnterSale entry, Sale item) {
+    /// The size of a case matters only for a minimum, so other entries do not look it up.
+    private Arrival.Line line(EnterSale entry, Sale item, int minimum) {
         return new Arrival.Line(
                 item.item().position(),
                 entry.quantityOf(item),
-                packSizes.of(item.plan().productId()),
+                minimum > 0 ? packSizes.of(item.plan().productId()) : 1,
                 item.waves().of(entry.standing()));
     }
 
