@@ -45,11 +45,6 @@ public class SaleCache implements NotificationListener, SaleWays {
         return known.get(id, _ -> sales.findOffer(id).filter(it -> it.first().deletedAt() == null));
     }
 
-    /// Returns empty if there is no such sale, or it was deleted, or it is an allocation.
-    public Optional<Sale> findRelease(SaleId id) {
-        return find(id).filter(sale -> !sale.isAllocation());
-    }
-
     @Override
     public List<OfferedWay> waysOf(SaleId sale) {
         return find(sale).map(it -> it.plan().waysToPay()).orElse(List.of());

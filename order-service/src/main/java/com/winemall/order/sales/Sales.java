@@ -38,9 +38,6 @@ public interface Sales {
     /// Returns these customers' part of the list of an allocation.
     Holdings holdingsOf(SaleId id, Set<CustomerId> customers);
 
-    /// Also finds a sale that was deleted.
-    Optional<Sale> find(SaleId id);
-
     /// Also finds an offer that was deleted.
     Optional<Offer> findOffer(SaleId id);
 

@@ -619,7 +619,7 @@ class ReleaseSaleIT {
         var nextNumber = jdbc.sql("select nextval('customer_order_number')").query(Long.class);
         long before = nextNumber.single();
 
-        warmUp.run(sales.find(event).orElseThrow());
+        warmUp.run(sales.findOffer(event).orElseThrow().first());
 
         assertThat(nextNumber.single()).isGreaterThan(before + 10);
         assertThat(sales.recordsOf(event).hasCustomers()).isFalse();

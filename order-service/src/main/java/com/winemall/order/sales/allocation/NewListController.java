@@ -1,6 +1,5 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.core.NewList;
 import com.winemall.order.sales.core.Offer;
@@ -139,7 +138,7 @@ class NewListController {
         return changes.changeOffer(
                         offer.id(),
                         locked -> {
-                            if (!wines(locked.current()).equals(wines(offer))) {
+                            if (!locked.current().wines().equals(offer.wines())) {
                                 throw new ProblemException(
                                         SaleProblem.WRONG_STATUS,
                                         "The wines of the allocation have just changed");
@@ -152,10 +151,6 @@ class NewListController {
                                     locked.current(), item -> locked.item(item).list().holdings());
                         })
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
-    }
-
-    private static List<ProductId> wines(Offer offer) {
-        return offer.items().stream().map(it -> it.plan().productId()).toList();
     }
 
     private ProblemException problem(Offer offer, CheckedList list, NewList.RefusedColumn column) {

@@ -41,7 +41,7 @@ public record Ballot(
             if (!now.isBefore(terms.entriesUntil())) {
                 return BallotStage.REVIEW;
             }
-            return offer.items().stream().anyMatch(it -> BallotEntryRules.isOpen(it, now))
+            return offer.items().stream().anyMatch(it -> it.isOpen(now))
                     ? BallotStage.ENTERING
                     : BallotStage.PLANNED;
         }

@@ -10,10 +10,6 @@ import java.util.function.ToIntFunction;
 /// meanwhile. The stored step counts besides the time, because the clocks of instances differ.
 public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
 
-    public static boolean isOpen(Sale item, Instant now) {
-        return item.status() == SaleStatus.OPEN && !now.isBefore(item.opensAt());
-    }
-
     /// Returns why no entry can be made, changed or withdrawn.
     public Optional<Refusal> whyClosed() {
         var until = BallotTerms.of(offer).entriesUntil();
@@ -41,7 +37,7 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
                 return Optional.of(
                         new Refusal.MoreThanTheShare(plan.productId(), plan.perCustomer()));
             }
-            if (isOpen(item, now)) {
+            if (item.isOpen(now)) {
                 int size = packSizes.applyAsInt(plan.productId());
                 bottles += size * Math.min(asked, plan.quantity());
                 possible += size * Math.min(plan.perCustomer(), plan.quantity());

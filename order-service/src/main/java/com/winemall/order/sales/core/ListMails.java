@@ -58,7 +58,7 @@ final class ListMails {
 
     private void writeWithdrawal(CustomerId customer) {
         var first = offer.first();
-        var wine = offer.items().size() == 1 ? first.wine() : null;
+        var wine = offer.items().size() == 1 ? first.wine : null;
         tell(ticket ->
                 new QueueEvent.AllocationWithdrawn(
                         first.id, customer, ticket, first.plan.name(), first.now, wine));
@@ -115,7 +115,7 @@ final class ListMails {
                 .map(it ->
                         new OfferedShare(
                                 it.plan.productId(),
-                                it.wine(),
+                                it.wine,
                                 quantity(it, customer),
                                 Objects.requireNonNull(it.plan.price()),
                                 aboveOne(packSize(it)),

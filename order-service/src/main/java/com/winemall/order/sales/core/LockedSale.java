@@ -189,10 +189,6 @@ public final class LockedSale {
         dueAt = current().awaitsUnits() ? earlier(next, now.plus(times.answerTimeout())) : next;
     }
 
-    @Nullable LocalizedText wine() {
-        return wine;
-    }
-
     /// Returns whether the sale was closed or its end has passed, even if the timer is late.
     public boolean isOver() {
         return current().isOver(now);

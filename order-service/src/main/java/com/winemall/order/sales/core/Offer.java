@@ -51,6 +51,10 @@ public record Offer(List<Sale> items) {
         return items.getFirst();
     }
 
+    public List<ProductId> wines() {
+        return items.stream().map(it -> it.plan().productId()).toList();
+    }
+
     public Optional<Sale> item(ProductId wine) {
         return items.stream().filter(it -> it.plan().productId().equals(wine)).findAny();
     }

@@ -15,8 +15,7 @@ public record OfferRules(LockedOffer offer) {
     /// @param leftover of an item that gets a new wine
     public Optional<Refusal> replan(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
-        var wines = offer.items().stream().map(it -> it.plan.productId()).toList();
-        if (!wines.equals(plans.stream().map(SalePlan::productId).toList())) {
+        if (!offer.current().wines().equals(plans.stream().map(SalePlan::productId).toList())) {
             var refusal = arrange(plans, leftover, staff);
             if (refusal.isPresent()) {
                 return refusal;

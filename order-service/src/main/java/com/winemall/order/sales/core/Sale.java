@@ -44,12 +44,6 @@ public record Sale(
 
     /// Creates a sale that has not asked for units yet: see [LockedSale#schedule].
     public static Sale planned(
-            SaleId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
-        return planned(id, new Item(id, 0), kind, plan, leftover, now);
-    }
-
-    /// Creates such a sale as an item of an offer.
-    public static Sale planned(
             SaleId id, Item item, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
         return new Sale(
                 id,
@@ -85,6 +79,11 @@ public record Sale(
                 || growsTo != null
                 || (status == SaleStatus.OPEN && !shrinkage.confirmed())
                 || (status == SaleStatus.SCHEDULED && available == null);
+    }
+
+    /// Returns whether the sale has its units and has reached its opening, and was not ended yet.
+    public boolean isOpen(Instant now) {
+        return status == SaleStatus.OPEN && !now.isBefore(opensAt);
     }
 
     /// Returns whether the sale was closed or its end has passed, even if the timer is late.

@@ -30,7 +30,7 @@ record WishesInListOrder(LockedSale sale, ListRules list) implements WishPolicy 
                                         ticket,
                                         sale.plan.name(),
                                         sale.now,
-                                        sale.wine()));
+                                        sale.wine));
             }
         }
     }

@@ -1,9 +1,8 @@
 package com.winemall.order.sales.drand;
 
 import com.winemall.order.sales.core.Beacon;
+import com.winemall.starter.secret.Sha256;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import supranational.blst.BLST_ERROR;
 import supranational.blst.P1_Affine;
@@ -27,11 +26,11 @@ final class RoundSignatures {
         if (bytes.length != SIGNATURE_BYTES || !isSigned(round, bytes)) {
             throw new IllegalArgumentException("The signature is not the one of this round");
         }
-        return new Beacon.Value(round.round(), HEX.formatHex(sha256(bytes)), HEX.formatHex(bytes));
+        return new Beacon.Value(round.round(), HEX.formatHex(Sha256.of(bytes)), HEX.formatHex(bytes));
     }
 
     private static boolean isSigned(Beacon.Round round, byte[] signature) {
-        var message = sha256(ByteBuffer.allocate(Long.BYTES).putLong(round.round()).array());
+        var message = Sha256.of(ByteBuffer.allocate(Long.BYTES).putLong(round.round()).array());
         try {
             var key = new P2_Affine(HEX.parseHex(round.publicKey()));
             return BLST_ERROR.BLST_SUCCESS.equals(
@@ -42,14 +41,6 @@ final class RoundSignatures {
         } catch (LinkageError e) {
             throw new IllegalStateException(
                     "blst could not be loaded; it needs glibc and an executable java.io.tmpdir", e);
-        }
-    }
-
-    private static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

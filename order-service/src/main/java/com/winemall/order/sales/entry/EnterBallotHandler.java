@@ -1,7 +1,6 @@
 package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.Buyers;
@@ -62,7 +61,7 @@ public class EnterBallotHandler {
         for (var request : entries) {
             var entry = entryOf(request);
             var refusal =
-                    winesOf(offer).equals(winesOf(request.offer()))
+                    offer.wines().equals(request.offer().wines())
                             ? rules.whyNot(entry.units(), packSizes::of)
                             : Refusal.wrongStatus("The wines have just changed; choose again");
             if (refusal.isEmpty() && !isEligible.test(request)) {
@@ -88,10 +87,6 @@ public class EnterBallotHandler {
                 request.customerId(),
                 offer.items().stream().map(request::quantityOf).toList(),
                 request.acceptsFewer());
-    }
-
-    private static List<ProductId> winesOf(Offer offer) {
-        return offer.items().stream().map(it -> it.plan().productId()).toList();
     }
 
     /// As in a release, a person can enter only with the account that was theirs at the opening.

@@ -260,14 +260,6 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public Optional<Sale> find(SaleId id) {
-        return jdbc.sql(SELECT + "where id = :id")
-                .param("id", id.value())
-                .query(JdbcSales::sale)
-                .optional();
-    }
-
-    @Override
     public Optional<Offer> findOffer(SaleId id) {
         var items =
                 jdbc.sql(SELECT + "where offer_id = :id")

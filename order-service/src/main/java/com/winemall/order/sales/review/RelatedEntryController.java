@@ -11,7 +11,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -53,9 +52,7 @@ class RelatedEntryController {
                         .limit(paging.size())
                         .toList();
         var customers = page.stream().map(it -> it.entrant().id()).toList();
-        var people =
-                members.withIds(customers, request.getHeader(HttpHeaders.AUTHORIZATION)).stream()
-                        .collect(Collectors.toMap(Members.Member::id, member -> member));
+        var people = members.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         long total = groups.stream().mapToLong(it -> it.members().size()).sum();
         return PageOf.of(page, paging, total)
                 .map(it -> it.view(groups.get(it.index()), people.get(it.entrant().id())));

@@ -74,9 +74,7 @@ class ReviewController {
                         .flatMap(it -> it.rows().stream())
                         .map(row -> Objects.requireNonNull(found.get(row.orderId())).customerId())
                         .collect(Collectors.toSet());
-        var people =
-                members.withIds(customers, request.getHeader(HttpHeaders.AUTHORIZATION)).stream()
-                        .collect(Collectors.toMap(Members.Member::id, member -> member));
+        var people = members.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         return groups.stream()
                 .map(group ->
                         new ReviewGroup(

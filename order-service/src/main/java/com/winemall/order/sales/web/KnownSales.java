@@ -35,17 +35,14 @@ public class KnownSales {
         return cache.findOffer(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 
-    /// Needs no database while the release is cached.
+    /// Finds a release or a ballot. It needs no database while the sale is cached.
     public Sale release(UUID id) {
-        return cache.findRelease(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+        return cache.find(new SaleId(id))
+                .filter(sale -> !sale.isAllocation())
+                .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
-    /// Reads the sale from the database, so that it agrees with its list and its orders.
-    Sale stored(UUID id) {
-        return storedOffer(id).first();
-    }
-
-    /// Reads the offer from the database.
+    /// Reads the offer from the database, so that it agrees with its list and its orders.
     public Offer storedOffer(UUID id) {
         return sales.findOffer(new SaleId(id))
                 .filter(offer -> offer.first().deletedAt() == null)

@@ -167,7 +167,7 @@ class SaleController {
                                         offer.first().kind(),
                                         body.applyTo(offer, productId, beacon),
                                         clock.instant()),
-                        plan -> known.requireValid(known.stored(id).leftover(), plan, "leftover."),
+                        plan -> known.requireValid(known.item(id, null).leftover(), plan, "leftover."),
                         caller.name()));
     }
 

@@ -4,7 +4,6 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.shop.Holidays;
 import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.starter.calls.api.SaleLookup.Opening;
@@ -94,10 +93,7 @@ class SaleLookupController implements SaleLookupApi {
         if (sale.isOver(now)) {
             return Stage.ENDED;
         }
-        boolean isOpen =
-                !sale.isAllocation()
-                        ? sale.status() == SaleStatus.OPEN && !now.isBefore(sale.opensAt())
-                        : sale.offersShares(now);
+        boolean isOpen = sale.isAllocation() ? sale.offersShares(now) : sale.isOpen(now);
         if (!isOpen) {
             return Stage.SCHEDULED;
         }

@@ -6,7 +6,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolView;
-import com.winemall.order.sales.core.BallotEntryRules;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
@@ -169,7 +168,7 @@ record SaleView(
             @Nullable String lotteryHash,
             Duration paymentWindow,
             Instant now) {
-        if (!BallotEntryRules.isOpen(item, now)) {
+        if (!item.isOpen(now)) {
             return ofRelease(item, lotteryHash, paymentWindow, now);
         }
         int remaining = Math.max(0, item.plan().quantity() - unitsInOrders.getAsInt());

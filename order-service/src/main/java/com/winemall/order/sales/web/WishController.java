@@ -6,6 +6,7 @@ import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.sales.GrantWishHandler;
 import com.winemall.order.sales.GrantWishHandler.Outcome;
 import com.winemall.order.sales.Wishes;
+import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.Wish;
 import com.winemall.order.sales.web.CustomerRequests.OwnWish;
 import com.winemall.order.shop.Holidays;
@@ -176,5 +177,5 @@ class WishController {
     }
 
     /// Units that a customer wishes for, or that staff grant.
-    record NewWish(@NotNull @Min(1) @Max(999) Integer quantity) implements StrictBody {}
+    record NewWish(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity) implements StrictBody {}
 }

@@ -98,7 +98,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     boolean isPoolPaused;
 
     private StoredSale(SaleKind kind, SalePlan plan, Leftover leftover) {
-        sale = Sale.planned(ID, kind, plan, leftover, now);
+        sale = Sale.planned(ID, new Sale.Item(ID, 0), kind, plan, leftover, now);
         then(LockedSale::schedule);
     }
 

@@ -83,6 +83,7 @@ class WavesTest {
     }
 
     private static Sale inTiers(Tier... tiers) {
-        return Sale.planned(ID, SaleKind.RELEASE, plan(10, tiers), Leftover.FOR_SALE, NOON);
+        var item = new Sale.Item(ID, 0);
+        return Sale.planned(ID, item, SaleKind.RELEASE, plan(10, tiers), Leftover.FOR_SALE, NOON);
     }
 }
