@@ -45,6 +45,8 @@ class Redemptions {
         return new RedemptionBatch(now, coupons, redemptionsOf(coupons, orders));
     }
 
+    /// A revoked coupon is read as one that expired long ago, so that an instance whose clock is
+    /// behind refuses it, too.
     private List<AssignedCoupon> lockCoupons(Set<Code> codes) {
         return jdbc.sql(
                         """
@@ -52,7 +54,7 @@ class Redemptions {
                                campaign.discount_value, campaign.discount_max,
                                campaign.minimum_subtotal, campaign.valid_from,
                                case when campaign.revoked_at is null then campaign.valid_until
-                                   else 'epoch' end as valid_until -- whatever the clocks say
+                                   else 'epoch' end as valid_until
                         from unnest(:codes::text[]) as asked (code)
                         cross join lateral (
                             select code, customer_id, campaign_id

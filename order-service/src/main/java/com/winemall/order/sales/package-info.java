@@ -1,5 +1,6 @@
-/// Limited sales: releases, which are first come, first served, and allocations to the customers on
-/// a list. The rules are in `core`, and [com.winemall.order.sales.SaleChanges] applies them.
+/// Limited sales: releases, which are first come, first served, allocations to the customers on a
+/// list, and ballots, which are drawn. The rules are in `core`, and
+/// [com.winemall.order.sales.SaleChanges] applies them.
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders", "live", "shop"})
 @NullMarked
 package com.winemall.order.sales;

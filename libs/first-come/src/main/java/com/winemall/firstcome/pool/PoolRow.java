@@ -40,7 +40,7 @@ public record PoolRow(
         return state == PoolState.CLOSED || state == PoolState.SETTLED;
     }
 
-    /// Redis has no state SETTLED.
+    /// Returns the state that the pool should have in Redis, where a settled pool is CLOSED.
     public String redisState() {
         return isOver() ? PoolState.CLOSED.name() : state.name();
     }

@@ -1,4 +1,4 @@
-/// The tables of pools. What they say holds, and Redis is rebuilt from them.
+/// The tables of pools. They are the source of truth, and Redis is rebuilt from them.
 @NullMarked
 package com.winemall.firstcome.postgres;
 

@@ -1,4 +1,4 @@
-/// The published log and the signed receipts, with which anybody can check who came first.
+/// The published log and the signed receipts, with which customers can check who came first.
 @NullMarked
 package com.winemall.firstcome.proof;
 

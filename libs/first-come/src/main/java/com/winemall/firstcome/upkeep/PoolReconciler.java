@@ -179,7 +179,8 @@ public class PoolReconciler {
         if (locked == null || !(isForced || isLost(scripts.read(poolId), locked))) {
             return Optional.empty();
         }
-        // An admission that has ended since it was lost has left nothing but its number.
+        // A lost admission that has ended since cannot be recovered. Its ticket and its number must
+        // not be given out again, so the rebuilt pool continues after those that Redis has given.
         boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
         var given = skipsGiven ? scripts.given(poolId) : new LastGiven(0, 0);
         // A database that went back in time lacks lots that it has confirmed.

@@ -120,8 +120,8 @@ public record AllotmentRules(LockedSale sale) {
         return reply.commandId().equals(command.commandId());
     }
 
-    /// An older answer has fewer units. While units are missing, the sale asks again now and then,
-    /// in case the news of more units is lost.
+    /// The larger number counts, because replies can arrive out of order. While units are missing,
+    /// the sale asks again now and then, in case the news of more units is lost.
     private void earmarked(int units) {
         sale.available = sale.available == null ? units : Math.max(sale.available, units);
         if (sale.available < sale.plan.quantity()) {

@@ -153,7 +153,8 @@ final class BallotOrders {
                                 BallotLot::customerId, TreeMap::new, Collectors.toList()));
     }
 
-    /// This spares the ballot a search through all its lots at each step.
+    /// Returns for each wine a number of free units that no waiting lot takes. It is stored, so
+    /// that the ballot need not search all its lots at each step.
     List<Integer> unwanted() {
         return List.copyOf(unwanted);
     }

@@ -23,7 +23,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
         return sale.plan.startsAt().minus(sale.times.allotmentLead());
     }
 
-    /// The ballot's next step finds the units.
+    /// New units need no action here, because [LockedBallot] counts them at each of its steps.
     @Override
     public void allotted() {}
 

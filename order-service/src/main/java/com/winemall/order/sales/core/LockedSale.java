@@ -98,12 +98,12 @@ public final class LockedSale {
 
     /// Returns the rules that only an allocation has.
     ///
-    /// @throws IllegalStateException if this is a release
+    /// @throws IllegalStateException if this is another kind of sale
     public ListRules list() {
         if (admission instanceof ListRules list) {
             return list;
         }
-        throw new IllegalStateException(id + " is a release, and has no list");
+        throw new IllegalStateException(id + " is not an allocation, and has no list");
     }
 
     /// Asks for the units of a new sale at once, so that no other buyer gets them.
@@ -162,7 +162,7 @@ public final class LockedSale {
         }
     }
 
-    /// Moves the end of an open allocation by the closed days that it has not been moved for yet.
+    /// Moves the end of an open allocation or ballot by closed days that it was not moved for yet.
     public void skipClosedDays() {
         if (status == SaleStatus.OPEN) {
             keepOpen();

@@ -51,7 +51,7 @@ final class PoolRules implements AdmissionRules {
                         "The release has ended; correct the stock once its rest is back");
     }
 
-    /// A closed pool keeps its quantity.
+    /// Returns 0 for a closed pool, because that keeps its quantity.
     @Override
     public int lose(int units) {
         return pools().cut(sale.id, units) ? units : 0;

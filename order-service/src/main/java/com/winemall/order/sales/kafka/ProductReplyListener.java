@@ -39,8 +39,7 @@ class ProductReplyListener implements PollListener<OrderReply> {
         return Topics.ORDER_REPLIES;
     }
 
-    /// The name dates from the time when all replies were about allotments. It must stay, because a
-    /// listener with a new name would read the topic again.
+    /// The name must stay, because a listener with a new name would read the topic again.
     @Override
     public String name() {
         return "allotments";

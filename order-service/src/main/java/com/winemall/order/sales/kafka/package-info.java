@@ -1,4 +1,4 @@
-/// Receives product-service's replies.
+/// Receives the replies of product-service and notification-service.
 @NullMarked
 package com.winemall.order.sales.kafka;
 

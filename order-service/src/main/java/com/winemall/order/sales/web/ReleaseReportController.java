@@ -35,8 +35,9 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Serves the statistics, the audit and the admission log of releases. Operators can also see which
-/// customers hold unpaid units, and how each entry was answered.
+/// Serves the statistics, the audit and the admission log of releases, and the published files of
+/// ballots. Operators can also see which customers hold unpaid units, and how each entry was
+/// answered.
 @Tag(name = "EventReport")
 @RestController
 @RequestMapping("/api/events")

@@ -161,7 +161,8 @@ class SaleEntries implements EntryApi<EnterSale> {
         };
     }
 
-    /// A share does not run out, but its list may be locked by staff.
+    /// The order of arrival matters only in a release. Entries to the other kinds can wait for a
+    /// lock in PostgreSQL, and must not hold up a crowd meanwhile.
     @Override
     public boolean isFirstCome(EnterSale entry) {
         return entry.sale().isRelease();

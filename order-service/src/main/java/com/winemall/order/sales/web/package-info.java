@@ -1,4 +1,4 @@
-/// The HTTP API under `/api/events`, which releases and allocations share.
+/// The HTTP API under `/api/events`, which all kinds of sales share.
 @NullMarked
 package com.winemall.order.sales.web;
 
