@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.AddedColumns;
@@ -17,12 +18,15 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Pools while a newer version's migration adds columns.
 @ServiceTest
 @Tag("nightly")
 class AddedColumnsIT {
+
+    @Autowired private JdbcAdmissions stored;
 
     private final DataSource database;
     private final AdmissionService service;
@@ -66,7 +70,7 @@ class AddedColumnsIT {
                             var reference = admitted.admission().reference();
                             transaction.executeWithoutResult(
                                     _ -> admissions.release(List.of(reference), "timedOut"));
-                            assertThat(admissions.ofReference(reference)).isPresent();
+                            assertThat(stored.ofReference(reference)).isNotEmpty();
                         });
     }
 }

@@ -92,6 +92,7 @@ import tools.jackson.databind.json.JsonMapper;
 class AdmissionServiceIT {
 
     @Autowired private Housekeeping housekeeping;
+    @Autowired private JdbcAdmissions stored;
     private final AdmissionService service;
     private final Pools pools;
     private final Admissions admissions;
@@ -212,7 +213,7 @@ class AdmissionServiceIT {
         assertThat(service.status(pool, waiting.get(1)))
                 .isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(service.status(pool, waiting.get(2)))
-                .isEqualTo(new AdmissionResult.Waiting(1, true));
+                .isEqualTo(waitingAt(1, true));
         var served = (AdmissionResult.Admitted) service.status(pool, waiting.getFirst());
         assertThat(served.admission().number()).isEqualTo(4);
         assertThat(served.admission().fromQueue()).isTrue();
@@ -306,9 +307,9 @@ class AdmissionServiceIT {
         assertThat(decide(service, pool, arrival(waiting, "click", 2)))
                 .isEqualTo(new AdmissionResult.KeyReused());
         assertThat(decide(service, pool, arrival(waiting, "click", 1)))
-                .isEqualTo(new AdmissionResult.Waiting(1, true));
+                .isEqualTo(waitingAt(1, true));
         assertThat(decide(service, pool, arrival(waiting, "other", 2)))
-                .isEqualTo(new AdmissionResult.Waiting(1, true));
+                .isEqualTo(waitingAt(1, true));
     }
 
     @Test
@@ -397,7 +398,7 @@ class AdmissionServiceIT {
         }
 
         assertThat(service.status(pool, gone)).isEqualTo(new AdmissionStatus.NotEntered());
-        assertThat(service.status(pool, next)).isEqualTo(new AdmissionResult.Waiting(1, true));
+        assertThat(service.status(pool, next)).isEqualTo(waitingAt(1, true));
         assertThat(service.status(other, gone)).isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(count("left", pool)).isEqualTo(1);
         assertNoDrift(pool);
@@ -455,7 +456,7 @@ class AdmissionServiceIT {
         release(winner);
 
         awaitWares(pool, 3);
-        assertThat(admissions.admitted(pool, 0, 9))
+        assertThat(stored.admitted(pool, 0, 9))
                 .extracting(Admission::quantity)
                 .containsExactly(3, 1, 2);
         assertNoDrift(pool);
@@ -519,7 +520,7 @@ class AdmissionServiceIT {
         assertThat(service.leave(pool, waiting.getFirst())).isEqualTo(LeaveResult.LEFT);
 
         assertThat(service.status(pool, waiting.getLast()))
-                .isEqualTo(new AdmissionResult.Waiting(1, true));
+                .isEqualTo(waitingAt(1, true));
         assertThat(count("left", pool)).isEqualTo(1);
         assertNoDrift(pool);
     }
@@ -532,15 +533,15 @@ class AdmissionServiceIT {
         var greedy = UUID.randomUUID();
         var modest = UUID.randomUUID();
         assertThat(decide(service, pool, arrival(greedy, null, 2)))
-                .isEqualTo(new AdmissionResult.Waiting(1, false));
+                .isEqualTo(waitingAt(1, false));
         assertThat(decide(service, pool, arrival(modest)))
-                .isEqualTo(new AdmissionResult.Waiting(2, false));
+                .isEqualTo(waitingAt(2, false));
 
         sell(firsts.get(0));
         awaitSold(pool, 1);
         assertThat(service.status(pool, greedy))
                 .as("one unit may still be released")
-                .isEqualTo(new AdmissionResult.Waiting(1, true));
+                .isEqualTo(waitingAt(1, true));
         sell(firsts.get(1));
 
         awaitWares(pool, 3);
@@ -594,7 +595,7 @@ class AdmissionServiceIT {
         return decide(
                 service,
                 pool,
-                new Arrival(UUID.randomUUID(), UUID.randomUUID(), null, quantity, null, wave));
+                arrival(UUID.randomUUID(), null, quantity, null, wave));
     }
 
     @Test
@@ -663,7 +664,7 @@ class AdmissionServiceIT {
                     .isInstanceOf(AdmissionResult.Admitted.class);
         }
         assertThat(service.status(pool, told.get(651)))
-                .isEqualTo(new AdmissionResult.Waiting(1, true));
+                .isEqualTo(waitingAt(1, true));
         assertNoDrift(pool);
     }
 
@@ -707,7 +708,7 @@ class AdmissionServiceIT {
 
         assertThat(decide(service, pool, arrival(UUID.randomUUID())))
                 .as("after the opening, but before the others ask again")
-                .isEqualTo(new AdmissionResult.Waiting(early.size() - 5 + 1, false));
+                .isEqualTo(waitingAt(early.size() - 5 + 1, false));
         var inOrder =
                 early.stream()
                         .sorted(
@@ -722,7 +723,7 @@ class AdmissionServiceIT {
             assertThat(told.admission().fromQueue()).isFalse();
         }
         assertThat(decide(service, pool, arrival(inOrder.get(5))))
-                .isEqualTo(new AdmissionResult.Waiting(1, false));
+                .isEqualTo(waitingAt(1, false));
         assertThat(decide(service, pool, arrival(inOrder.getFirst())))
                 .isInstanceOf(AdmissionResult.AlreadyIn.class);
         awaitWares(pool, 5);
@@ -901,7 +902,7 @@ class AdmissionServiceIT {
 
         for (int i = 0; i < told.size(); i++) {
             if (told.get(i) instanceof AdmissionResult.Admitted admitted) {
-                assertThat(admissions.ofReference(admitted.admission().reference())).isPresent();
+                assertThat(stored.ofReference(admitted.admission().reference())).isNotEmpty();
             }
         }
         assertThat(wares(pool)).isEqualTo(400);
@@ -1120,7 +1121,7 @@ class AdmissionServiceIT {
 
     @Test
     void pools_are_reconciled_also_after_the_clock_was_set_back(
-            @Autowired JdbcAdmissions stored, @Autowired PoolReconciler reconciler) {
+            @Autowired PoolReconciler reconciler) {
         var clock = new TestClock(Instant.now());
         var rounds = new AtomicInteger();
         var monitor =
@@ -1262,8 +1263,12 @@ class AdmissionServiceIT {
         return people.stream().map(person -> decide(service, pool, arrival(person))).toList();
     }
 
+    private static AdmissionResult.Waiting waitingAt(long position, boolean again) {
+        return new AdmissionResult.Waiting(Map.of(0, position), again);
+    }
+
     private static Arrival returning(UUID person, String ticket) {
-        return new Arrival(person, UUID.randomUUID(), null, 1, ticket, null);
+        return arrival(person, null, 1, ticket, null);
     }
 
     private static List<Admission> admissions(List<AdmissionResult> answers) {
@@ -1391,7 +1396,7 @@ class AdmissionServiceIT {
 
     private void assertInOrderOfArrival(UUID pool) {
         var tickets =
-                admissions.admitted(pool, 0, Integer.MAX_VALUE).stream()
+                stored.admitted(pool, 0, Integer.MAX_VALUE).stream()
                         .map(Admission::ticket)
                         .toList();
         assertThat(tickets).isSorted();

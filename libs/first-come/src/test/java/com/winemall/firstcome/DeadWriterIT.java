@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
@@ -40,7 +40,7 @@ class DeadWriterIT {
 
     private final AdmissionService service;
     private final Pools pools;
-    private final Admissions admissions;
+    private final JdbcAdmissions admissions;
     private final PoolAudits audits;
     private final JdbcClient jdbc;
     private final Environment environment;
@@ -50,7 +50,7 @@ class DeadWriterIT {
     DeadWriterIT(
             AdmissionService service,
             Pools pools,
-            Admissions admissions,
+            JdbcAdmissions admissions,
             PoolAudits audits,
             JdbcClient jdbc,
             Environment environment) {

@@ -22,6 +22,7 @@ import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.PoolAudits;
@@ -53,6 +54,7 @@ class ItemsIT {
 
     @Autowired private AdmissionService service;
     @Autowired private Admissions admissions;
+    @Autowired private JdbcAdmissions stored;
     @Autowired private Pools pools;
     @Autowired private PoolAudits audits;
     @Autowired private PoolScripts scripts;
@@ -77,7 +79,7 @@ class ItemsIT {
         var results = crowd(people(100), _ -> enter(click(ALL, 1, 2, 1)));
 
         assertThat(results).filteredOn(SoldOut.class::isInstance).hasSize(90);
-        assertThat(admissions.admitted(pool, 9, 1))
+        assertThat(stored.admitted(pool, 9, 1))
                 .extracting(Admission::number)
                 .containsExactly(10L, 10L, 10L);
         assertFree(20, 0, 20);
@@ -147,7 +149,7 @@ class ItemsIT {
         open(1, 3);
         var winner = (Admitted) enter(click(ALL, 1, 1));
         var waiter = click(ALL, 1, 0);
-        assertThat(enter(waiter)).isEqualTo(new Waiting(1, false));
+        assertThat(enter(waiter)).isEqualTo(new Waiting(Map.of(0, 1L), false));
 
         pools.close(pool);
         awaitSettled(pool);
@@ -226,7 +228,7 @@ class ItemsIT {
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).entries() == 0);
         loseRedis();
 
-        assertThat(Admission.byReference(admissions.admitted(pool, 0, 9)))
+        assertThat(Admission.byReference(stored.admitted(pool, 0, 9)))
                 .extracting(List::size)
                 .containsExactly(2, 1);
         assertThat(clicks.stream().map(it -> service.status(pool, it.person())))

@@ -14,6 +14,7 @@ import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.Lots;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.firstcome.redis.PoolKeys;
@@ -49,6 +50,7 @@ class LotteryIT {
 
     @Autowired private AdmissionService service;
     @Autowired private Admissions admissions;
+    @Autowired private JdbcAdmissions stored;
     @Autowired private Pools pools;
     @Autowired private PoolScripts scripts;
     @Autowired private PoolReconciler reconciler;
@@ -290,7 +292,7 @@ class LotteryIT {
     }
 
     private void releaseFirst() {
-        var first = admissions.admitted(pool, 0, 1).getFirst();
+        var first = stored.admitted(pool, 0, 1).getFirst();
         transaction.executeWithoutResult(
                 _ -> admissions.release(List.of(first.reference()), "timedOut"));
     }
@@ -300,7 +302,7 @@ class LotteryIT {
     }
 
     private List<UUID> winners() {
-        return admissions.admitted(pool, 0, Integer.MAX_VALUE).stream()
+        return stored.admitted(pool, 0, Integer.MAX_VALUE).stream()
                 .map(Admission::person)
                 .toList();
     }

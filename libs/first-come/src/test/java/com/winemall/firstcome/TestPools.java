@@ -4,6 +4,7 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
 import java.time.Duration;
@@ -38,7 +39,26 @@ final class TestPools {
     }
 
     static Arrival arrival(UUID person, @Nullable String request, int quantity) {
-        return new Arrival(person, UUID.randomUUID(), request, quantity, null, null);
+        return arrival(person, request, quantity, null, null);
+    }
+
+    /// An arrival for all units or none at this moment, at a pool with the shortest lottery.
+    static Arrival arrival(
+            UUID person,
+            @Nullable String request,
+            int quantity,
+            @Nullable String ticket,
+            @Nullable Wave wave) {
+        return new Arrival(
+                person,
+                UUID.randomUUID(),
+                request,
+                quantity,
+                false,
+                ticket,
+                wave,
+                null,
+                Lottery.WINDOW_MIN);
     }
 
     static Arrival arrival(

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.firstcome.redis.PoolKeys;
@@ -146,7 +146,7 @@ class ValkeyFailoverIT {
         private static final Duration WINDOW = Duration.ofMinutes(1);
 
         @Autowired private AdmissionService service;
-        @Autowired private Admissions admissions;
+        @Autowired private JdbcAdmissions admissions;
         @Autowired private Pools pools;
         @Autowired private PoolAudits audits;
         @Autowired private Lotteries lotteries;

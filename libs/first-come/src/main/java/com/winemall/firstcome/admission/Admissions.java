@@ -1,6 +1,5 @@
 package com.winemall.firstcome.admission;
 
-import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
@@ -11,7 +10,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 
 /// Records that the units of admissions were sold or given back. The pool's owner calls these
@@ -65,18 +63,6 @@ public class Admissions {
                     pools.take(item, -units);
                     AfterCommit.run(() -> dirtyPools.add(item.poolId()));
                 });
-    }
-
-    /// Returns the first line of what has this reference.
-    public Optional<Admission> ofReference(UUID reference) {
-        return admissions.ofReference(reference).stream().findFirst();
-    }
-
-    /// All admissions, sold and returned ones too, by [Admission#number].
-    ///
-    /// @param after only admissions with a higher number are returned
-    public List<Admission> admitted(UUID poolId, long after, int limit) {
-        return admissions.admitted(poolId, after, limit);
     }
 
     private void end(

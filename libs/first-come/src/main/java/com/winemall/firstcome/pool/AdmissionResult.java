@@ -33,11 +33,6 @@ public sealed interface AdmissionResult {
     record Waiting(Map<Integer, Long> positions, boolean again)
             implements AdmissionResult, AdmissionStatus {
 
-        /// A position in the queue of the first item.
-        public Waiting(long position, boolean again) {
-            this(Map.of(0, position), again);
-        }
-
         /// Returns the best of the positions.
         public long position() {
             return Collections.min(positions.values());

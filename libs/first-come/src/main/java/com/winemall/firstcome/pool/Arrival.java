@@ -53,17 +53,6 @@ public record Arrival(
                 lotteryWindow);
     }
 
-    /// An arrival for all units or none at this moment, at a pool with the shortest lottery.
-    public Arrival(
-            UUID person,
-            UUID reference,
-            @Nullable String request,
-            int quantity,
-            @Nullable String ticket,
-            @Nullable Wave wave) {
-        this(person, reference, request, quantity, false, ticket, wave, null, Lottery.WINDOW_MIN);
-    }
-
     public Arrival withReference(UUID other) {
         return new Arrival(
                 person, other, request, lines, minimum, acceptsFewer, ticket, at, lotteryWindow);

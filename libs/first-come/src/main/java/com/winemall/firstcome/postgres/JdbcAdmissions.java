@@ -231,7 +231,8 @@ public class JdbcAdmissions {
                 .optional();
     }
 
-    /// Exceeds the limit to return all lines of the last number.
+    /// Returns the admissions with a number above `after` in its order, sold and released ones too.
+    /// It exceeds the limit to return all lines of the last number.
     public List<Admission> admitted(UUID poolId, long after, int limit) {
         return jdbc.sql(
                         COLUMNS
