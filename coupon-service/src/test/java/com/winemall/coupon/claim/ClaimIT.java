@@ -387,12 +387,7 @@ class ClaimIT {
         await().until(() -> decidedByADeadInstance(campaign, anna).equals("ADMITTED"));
         assertThat(decidedByADeadInstance(campaign, ben)).isEqualTo("JOINED");
 
-        await().atMost(TIMEOUT)
-                .until(() -> {
-                    // The reconciler checks all pools once a second by this clock.
-                    clock.advance(Duration.ofSeconds(1));
-                    return isWritten(campaign, anna) && isWritten(campaign, ben);
-                });
+        await().atMost(TIMEOUT).until(() -> isWritten(campaign, anna) && isWritten(campaign, ben));
         assertThat(mall.claim(campaign, anna).status()).isEqualTo(200);
         assertThat(mall.claim(campaign, ben).status()).isEqualTo(200);
 

@@ -7,7 +7,6 @@ import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.RedisServer;
-import com.winemall.test.TestClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -29,11 +28,9 @@ class RedisAwayIT {
     private static RedisServer server;
 
     private final Mall mall;
-    private final TestClock clock;
 
-    RedisAwayIT(Mall mall, TestClock clock) {
+    RedisAwayIT(Mall mall) {
         this.mall = mall;
-        this.clock = clock;
     }
 
     @DynamicPropertySource
@@ -71,11 +68,7 @@ class RedisAwayIT {
         start();
 
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> {
-                    // The reconciler checks all pools once a second by this clock.
-                    clock.advance(Duration.ofSeconds(1));
-                    return mall.claim(campaign, cleo).text("couponCode") != null;
-                });
+                .until(() -> mall.claim(campaign, cleo).text("couponCode") != null);
         assertThat(mall.claim(campaign, ben).text("couponCode")).isEqualTo(bens.value());
         assertThat(mall.claim(campaign, anna).body().path("position").asInt()).isEqualTo(1);
         assertThat(mall.broken()).isEmpty();
