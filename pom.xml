@@ -4,7 +4,7 @@
 
   <groupId>com.winemall</groupId>
   <artifactId>winemall</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
 
   <name>WineMall</name>
@@ -43,6 +43,7 @@
     <module>tools/local-mall</module>
     <module>testing/whole-shop</module>
     <module>deploy/k8s</module>
+    <module>testing/release</module>
   </modules>
 
   <properties>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>com.winemall</groupId>
     <artifactId>winemall</artifactId>
-    <version>1.0.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>pages</artifactId>
@@ -31,7 +31,7 @@
       <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Bundled, not shipped. versions.test.js compares them with package.json. -->
+    <!-- Their code is bundled, and their jars are not shipped. versions.test.js compares them with package.json. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>luxon</artifactId>
@@ -130,6 +130,7 @@
                       <arg line="--bundle --splitting --format=esm --target=es2022 --minify --sourcemap"/>
                       <arg value="--main-fields=module,main"/>
                       <arg value="--charset=utf8"/>
+                      <arg value="--banner:js=/*! See licenses.txt */"/>
                       <arg value="--loader:.md=text"/>
                       <arg line="--entry-names=[name]-[hash] --chunk-names=[name]-[hash]"/>
                       <arg value="--outdir=${bundle}/assets"/>
@@ -144,11 +145,11 @@
                 <copy todir="${bundle}">
                   <fileset dir="src/main/web" includes="common/page.html,*/paths.json"/>
                 </copy>
-                <copy file="vendor/drand-client/LICENSES.txt" tofile="${project.build.outputDirectory}/META-INF/licenses/drand-client.txt"/>
-                <copy file="${web}/node_modules/luxon/LICENSE.md" tofile="${project.build.outputDirectory}/META-INF/licenses/luxon.txt"/>
-                <copy file="${web}/node_modules/marked/LICENSE" tofile="${project.build.outputDirectory}/META-INF/licenses/marked.txt"/>
-                <copy file="${web}/node_modules/preact/LICENSE" tofile="${project.build.outputDirectory}/META-INF/licenses/preact.txt"/>
-                <copy file="${web}/node_modules/uplot/LICENSE" tofile="${project.build.outputDirectory}/META-INF/licenses/uplot.txt"/>
+                <!-- The gateway serves this file, and each script names it. LicencesIT demands each bundled library in it. -->
+                <concat destfile="${bundle}/assets/licenses.txt" encoding="UTF-8" fixlastline="true" outputencoding="UTF-8">
+                  <fileset dir="${web}/node_modules" includes="*/LICENSE*"/>
+                  <fileset dir="vendor" includes="*/LICENSE*"/>
+                </concat>
               </target>
             </configuration>
           </execution>

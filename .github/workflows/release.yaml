@@ -12,10 +12,20 @@ jobs:
   ci:
     uses: ./.github/workflows/ci.yaml
 
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - name: The tag names the version of the sources
+        run: test "$GITHUB_REF_NAME" = "v$(tools/version)"
+
   # ghcr.io/<owner>/<module>:1.2.3 of the tag v1.2.3, with signed statements of what it was built from
   # and what its jar is made of: gh attestation verify oci://<image> --owner <owner>
   publish:
-    needs: ci
+    needs: [ci, version]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -105,7 +115,7 @@ jobs:
           version=${GITHUB_REF_NAME#v}
           # The chart of a fork installs the images of that fork.
           sed -i "s|^  repository: .*|  repository: $repository|" deploy/k8s/chart/values.yaml
-          helm package deploy/k8s/chart --version "$version" --app-version "$version"
+          helm package deploy/k8s/chart
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
           helm push "winemall-$version.tgz" "oci://$repository/charts" 2>&1 | tee pushed
           echo "name=$repository/charts/winemall" >>"$GITHUB_OUTPUT"

@@ -7,7 +7,7 @@ ARG SOURCE_DATE_EPOCH
 WORKDIR /build
 COPY ${JAR} module.jar
 COPY --chmod=0555 deploy/images/healthy /layers/base/app/
-COPY --chmod=0444 deploy/images/jvm.options /layers/base/app/
+COPY --chmod=0444 deploy/images/jvm.options LICENSE NOTICE THIRD-PARTY.md /layers/base/app/
 # All files get the same timestamp: a start cache is valid only for unchanged timestamps, and equal layers are stored once.
 RUN java -Djarmode=tools -jar module.jar extract --layers --destination extracted --application-filename app.jar \
  && for layer in dependencies snapshot-dependencies application; do \

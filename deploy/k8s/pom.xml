@@ -4,7 +4,7 @@
   <parent>
     <groupId>com.winemall</groupId>
     <artifactId>winemall</artifactId>
-    <version>1.0.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -71,16 +71,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- All is tests: there is no target/classes on their class path. -->
-            <arg>-Xlint:-path</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- Writes Strimzi's own definitions of its resources. It brings half of all libraries there are in one jar:
              it runs alone. -->

@@ -2,7 +2,6 @@ apiVersion: v2
 name: winemall
 description: A shop for wines that run out
 type: application
-# The release workflow sets both versions to the tag.
 version: 1.0.0
 appVersion: "1.0.0"
 kubeVersion: ">=1.30.0-0"

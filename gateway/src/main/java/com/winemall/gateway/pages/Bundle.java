@@ -28,12 +28,16 @@ import tools.jackson.databind.json.JsonMapper;
 /// the module `pages`. Each is one document that loads everything else.
 final class Bundle {
 
-    /// Where the browser finds the assets. Their names contain a hash of their content.
+    /// Where the browser finds the assets. The names of scripts and styles contain a hash of
+    /// their content.
     static final String ASSETS = "/assets/";
 
     static final String STOREFRONT = "storefront";
     static final String CONSOLE = "console";
     static final String PAYMENT = "payment";
+
+    /// The licences of the bundled libraries, which have to accompany their code.
+    private static final String LICENCES = "licenses.txt";
 
     /// The compiled form of a message file, such as `ko-first.ts`.
     private static final Pattern TEXTS =
@@ -83,6 +87,8 @@ final class Bundle {
                     .values()
                     .forEach(path -> entryPoints.put(path, entryPoint));
         }
+        var licences = new Content(read(files, "assets/" + LICENCES));
+        assets.put(LICENCES, Asset.of("text/plain;charset=UTF-8", licences));
     }
 
     /// The pages' addresses, such as `/orders/{id}`, each with its entry point.

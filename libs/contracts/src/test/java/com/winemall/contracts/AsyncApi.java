@@ -41,6 +41,9 @@ final class AsyncApi {
             - Instants are in UTC, durations are like `PT5M`, amounts of money are in won.
             """;
 
+    /// `tools/version` writes this.
+    private static final String VERSION = "1.0.0";
+
     private static final String BINDING_VERSION = "0.5.0";
 
     private AsyncApi() {}
@@ -53,7 +56,7 @@ final class AsyncApi {
         var document = JSON.createObjectNode().put("asyncapi", "3.0.0");
         document.putObject("info")
                 .put("title", "WineMall")
-                .put("version", "1.0.0")
+                .put("version", VERSION)
                 .put("description", DESCRIPTION);
         document.put("defaultContentType", "application/json");
         var channels = document.putObject("channels");

@@ -3,7 +3,6 @@ package com.winemall.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,31 +16,26 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// During a rolling update old and new instances exchange messages, and old messages remain in
-/// Kafka and in outboxes. The files in `version-1` are frozen from version 1.0.0 on: an
-/// incompatible change needs a directory `version-2` next to it.
+/// Kafka and in outboxes. All samples of each release are kept in `testing/release`. `version-1`
+/// has a selection, which the services' tests also send to their consumers. Neither ever changes.
 class VersionOneTest {
 
     private static final Path FROZEN = Path.of("src/test/resources/version-1");
+    private static final Path RELEASES = Path.of("../../testing/release/kept");
     private static final Path GOLDEN = Path.of("src/test/resources/golden");
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    static Stream<String> files() {
-        try (var files = Files.walk(FROZEN)) {
-            return files
-                    .filter(Files::isRegularFile)
-                    .map(file -> FROZEN.relativize(file).toString().replace('\\', '/'))
-                    .toList()
-                    .stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    static List<Path> files() throws IOException {
+        try (var files = Stream.concat(Files.walk(FROZEN), Files.walk(RELEASES))) {
+            return files.filter(file -> file.toString().endsWith(".json")).toList();
         }
     }
 
     @ParameterizedTest
     @MethodSource("files")
-    void messages_of_version_1_can_be_read(String file) {
-        var topic = file.substring(0, file.indexOf('/'));
-        var type = file.substring(file.indexOf('/') + 1).replaceAll("\\..*", "");
+    void messages_of_version_1_can_be_read(Path file) {
+        var topic = file.getParent().getFileName().toString();
+        var type = file.getFileName().toString().replaceAll("\\..*", "");
 
         var read =
                 Topics.ALL.stream()
@@ -50,13 +44,15 @@ class VersionOneTest {
                         .findFirst()
                         .orElseThrow();
 
-        assertThat(JSON.readValue(FROZEN.resolve(file), read)).isNotNull();
+        assertThat(JSON.readValue(file, read)).isNotNull();
     }
 
     @ParameterizedTest
     @MethodSource("files")
-    void version_1_can_read_the_present_messages(String file) {
-        assertThat(missing(tree(FROZEN.resolve(file)), tree(GOLDEN.resolve(file)))).isEmpty();
+    void version_1_can_read_the_present_messages(Path file) {
+        var present = GOLDEN.resolve(file.getParent().getFileName()).resolve(file.getFileName());
+
+        assertThat(missing(tree(file), tree(present))).isEmpty();
     }
 
     @Test

@@ -36,6 +36,9 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @AutoConfiguration
 public class OpenApiAutoConfiguration {
 
+    /// `tools/version` writes this.
+    private static final String VERSION = "1.0.0";
+
     static {
         // These come from the access token, and are no parameters of the API.
         SpringDocUtils.getConfig()
@@ -89,7 +92,7 @@ public class OpenApiAutoConfiguration {
             document.info(
                             new Info()
                                     .title("WineMall")
-                                    .version("1")
+                                    .version(VERSION)
                                     .license(
                                             new License()
                                                     .name("Apache-2.0")

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.jar.Attributes.Name;
 import java.util.jar.JarFile;
+import java.util.stream.StreamSupport;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 import tools.jackson.databind.json.JsonMapper;
@@ -57,13 +58,13 @@ record ServiceApp(String classPath, String mainClass) {
     private static Path built(Path module) {
         var target = module.resolve("target");
         try (var jars = Files.newDirectoryStream(target, module.getFileName() + "-*-exec.jar")) {
-            for (var jar : jars) {
-                return jar;
-            }
+            // The jars of earlier versions stay in the directory until it is cleaned.
+            return StreamSupport.stream(jars.spliterator(), false)
+                    .max(Comparator.comparingLong(jar -> jar.toFile().lastModified()))
+                    .orElseThrow(() -> new IllegalStateException(module + " is not built"));
         } catch (IOException e) {
             throw new UncheckedIOException(module + " is not built", e);
         }
-        throw new IllegalStateException(module + " is not built");
     }
 
     private static String fingerprint(Path jar) {
