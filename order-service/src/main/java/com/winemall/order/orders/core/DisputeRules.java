@@ -88,14 +88,14 @@ public record DisputeRules(Order order, OrderBatch batch) {
     }
 
     private void store(Dispute dispute, @Nullable String decidedBy, boolean isNews) {
-        var lostBefore =
-                find(dispute.id()).filter(it -> it.dispute().status() == DisputeStatus.LOST);
+        var before = find(dispute.id());
         var stored = batch.disputes.put(new OrderDispute(order.id(), dispute, decidedBy));
         new DeadlineRules(order, batch).setHold(hold());
-        if (dispute.status() != DisputeStatus.LOST) {
-            lostBefore.ifPresent(it -> batch.book(order, Kind.CHARGEBACK, -amountTakenBy(it)));
-        } else if (lostBefore.isEmpty()) {
-            batch.book(order, Kind.CHARGEBACK, amountTakenBy(stored));
+        long change = amountTakenBy(stored) - before.map(this::amountTakenBy).orElse(0L);
+        if (change != 0) {
+            batch.book(order, Kind.CHARGEBACK, change);
+        }
+        if (stored.isLost() && before.filter(OrderDispute::isLost).isEmpty()) {
             batch.publish(OrderEvents.chargedBack(order, dispute, isNothingKept()));
         }
         if (isNews && dispute.status() == DisputeStatus.OPEN) {
@@ -109,12 +109,19 @@ public record DisputeRules(Order order, OrderBatch batch) {
                 .findFirst();
     }
 
-    /// Where staff record the decision, the provider has named no amount. The dispute then has that
-    /// of the payment, of which a part may have been refunded.
-    private long amountTakenBy(OrderDispute lost) {
-        long refunded =
-                lost.decidedBy() == null ? 0 : new RefundRules(order, batch).confirmedAmount();
-        return lost.dispute().amount() - refunded;
+    /// Returns what the bank has taken back, in minor units. If staff have recorded the decision,
+    /// the dispute may have the amount of the whole payment, because some providers name none. It
+    /// then counts only for the part of the payment that was not refunded.
+    private long amountTakenBy(OrderDispute known) {
+        if (!known.isLost()) {
+            return 0;
+        }
+        var payment = batch.payments.find(order);
+        if (known.decidedBy() == null || payment == null) {
+            return known.dispute().amount();
+        }
+        long notRefunded = payment.amount() - new RefundRules(order, batch).confirmedAmount();
+        return Math.min(known.dispute().amount(), notRefunded);
     }
 
     private boolean isNothingKept() {

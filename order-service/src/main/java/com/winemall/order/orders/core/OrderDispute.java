@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param decidedBy the member of staff who recorded the decision; null if the provider reported it
 public record OrderDispute(OrderId orderId, Dispute dispute, @Nullable String decidedBy) {
+
+    boolean isLost() {
+        return dispute.status() == DisputeStatus.LOST;
+    }
 
     Object key() {
         return List.of(orderId, dispute.id());

@@ -65,6 +65,33 @@ class DisputeRulesTest {
                 .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, -59_250));
     }
 
+    @ParameterizedTest
+    @CsvSource({"5000", "59250"})
+    void a_dispute_of_a_part_is_booked_with_its_amount_if_staff_record_its_loss(long amount) {
+        it.refund(StoredOrder.BAROLO, 1, true);
+        var refund = it.batch.refundCalls().getFirst();
+        it.then(locked -> locked.refunds().answered(refund, new Refunded()));
+        it.disputed(open(amount, DUE));
+
+        it.then(locked -> locked.disputes().decide(DisputeStatus.LOST, "Lee"));
+
+        assertThat(it.batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, amount));
+    }
+
+    @Test
+    void the_ledger_follows_a_lost_dispute_whose_amount_is_corrected() {
+        it.disputed(open(5_000, DUE).with(DisputeStatus.LOST, NOON));
+
+        it.disputed(open(7_000, DUE).with(DisputeStatus.LOST, NOON));
+
+        assertThat(it.batch.events()).isEmpty();
+        assertThat(it.batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, 2_000));
+        assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, -7_000));
+    }
+
     @Test
     void a_decision_of_staff_stays_while_the_provider_reports_none() {
         assertThat(
