@@ -8,7 +8,7 @@ import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
-import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.StrictBody;
@@ -68,10 +68,7 @@ class BoxController {
     @Operation(summary = "List the other orders in an order's box")
     @GetMapping
     Box find(Caller caller, @PathVariable UUID id) {
-        var order =
-                orders.find(new OrderId(id))
-                        .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
-                        .orElseThrow(() -> OrderProblem.notFound(id));
+        var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
         var boxId = order.handover().boxId();
         var all = boxId == null ? List.<Order>of() : orders.inBox(boxId);
         var others =

@@ -2,13 +2,12 @@ package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.DeliveryRate;
-import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentRules;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.web.NewFulfilment;
-import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
@@ -45,10 +44,7 @@ class DeliveryQuoteController {
         var today = rateAt(body);
         var id = body.orderId();
         if (id != null) {
-            var order =
-                    orders.find(new OrderId(id))
-                            .filter(it -> it.customerId().equals(caller.id()))
-                            .orElseThrow(() -> OrderProblem.notFound(id));
+            var order = OrderAccess.asCustomer(orders, caller, id);
             var rate = order.conditions().rateInZoneOf(today);
             return new DeliveryQuote(
                     FulfilmentRules.deliveryCostAlone(order, rate), rate.freeFrom());

@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.Withdrawal.Status;
 import com.winemall.order.orders.core.WithdrawalPeriod;
 import com.winemall.order.orders.core.WithdrawalRules;
 import com.winemall.order.orders.core.WithdrawalRules.Outcome;
-import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -77,10 +77,7 @@ class WithdrawalController {
     @Operation(summary = "List the returns of an order")
     @GetMapping("/api/orders/{id}/withdrawals")
     OfOrder ofOrder(Caller caller, @PathVariable UUID id) {
-        var order =
-                orders.find(new OrderId(id))
-                        .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
-                        .orElseThrow(() -> OrderProblem.notFound(id));
+        var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
         return new OfOrder(
                 WithdrawalPeriod.of(order, settings.get().law(), calendar.closedDays()).end(),
                 List.copyOf(withdrawals.of(Set.of(order.id()))));

@@ -9,6 +9,7 @@ import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
+import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
@@ -127,10 +128,7 @@ class RefundController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(defaultValue = "false") boolean all) {
-        var order =
-                orders.find(new OrderId(id))
-                        .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
-                        .orElseThrow(() -> OrderProblem.notFound(id));
+        var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
         var reduced =
                 reductions.of(Set.of(order.id())).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));

@@ -112,9 +112,6 @@ class OrderController {
     @Operation(summary = "Get an order")
     @GetMapping("/{id}")
     OrderView one(Caller caller, @PathVariable UUID id) {
-        return orders.find(new OrderId(id))
-                .filter(order -> caller.isStaff() || order.customerId().equals(caller.id()))
-                .map(order -> OrderView.of(order, caller))
-                .orElseThrow(() -> OrderProblem.notFound(id));
+        return OrderView.of(OrderAccess.asCustomerOrStaff(orders, caller, id), caller);
     }
 }

@@ -1,10 +1,9 @@
 package com.winemall.order.payments.web;
 
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.web.OfferedWays;
-import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
@@ -33,10 +32,7 @@ class OrderWaysController {
     @Operation(summary = "List the ways in which the caller may pay an order")
     @GetMapping("/api/orders/{id}/ways-to-pay")
     OrderWays list(Caller caller, @PathVariable UUID id) {
-        var order =
-                orders.find(new OrderId(id))
-                        .filter(it -> it.customerId().equals(caller.id()))
-                        .orElseThrow(() -> OrderProblem.notFound(id));
+        var order = OrderAccess.asCustomer(orders, caller, id);
         var ways = offered.of(order, caller.groups());
         var chosen = order.directPayment();
         boolean needsAccount =
