@@ -2,7 +2,6 @@ package com.winemall.order.backoffice.customer;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.Members;
-import com.winemall.order.shop.Members.Member;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
@@ -10,7 +9,6 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,12 +37,9 @@ class CustomerController {
     List<FoundCustomer> find(@Valid CustomerSearch words, HttpServletRequest request) {
         var found = recipients.matching(words.q());
         var accounts =
-                members
-                        .withIds(
-                                found.stream().map(Recipients.Recipient::customerId).toList(),
-                                request.getHeader(HttpHeaders.AUTHORIZATION))
-                        .stream()
-                        .collect(Collectors.toMap(Member::id, member -> member));
+                members.byId(
+                        found.stream().map(Recipients.Recipient::customerId).toList(),
+                        request.getHeader(HttpHeaders.AUTHORIZATION));
         return found.stream()
                 .flatMap(it ->
                         Stream.ofNullable(accounts.get(it.customerId()))

@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.contracts.OrderLine;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -33,10 +32,7 @@ record BillingRules(Order order, OrderBatch batch) {
         }
         var before = box();
         var member = before.member(order.id());
-        var units =
-                order.linesLeft().stream()
-                        .map(it -> new OrderLine(it.productId(), it.quantity()))
-                        .toList();
+        var units = order.linesLeft().stream().map(LineItem::toOrderLine).toList();
         var after =
                 before.after(
                         isCustomersWish

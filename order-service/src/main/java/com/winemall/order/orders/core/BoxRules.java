@@ -50,8 +50,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (!isPricedFor(first, destination)) {
             return new Outcome.BoxClosed();
         }
-        if (order.bill().subtotal() - order.bill().discount()
-                < batch.settings.payments().chargeMin()) {
+        if (order.bill().wines() < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
         order.setDeliveryRate(offer.rateFor(order, destination));

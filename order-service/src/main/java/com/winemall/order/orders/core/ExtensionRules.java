@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply;
@@ -71,10 +70,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
     private void askForHold(PaymentExtension extension, boolean despiteQueue) {
         batch.extensions.put(extension);
-        var lines =
-                order.lines().stream()
-                        .map(line -> new OrderLine(line.productId(), line.quantity()))
-                        .toList();
+        var lines = order.lines().stream().map(LineItem::toOrderLine).toList();
         batch.commands.add(
                 new ExtendHold(
                         extension.commandId(),

@@ -60,7 +60,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     }
 
     long totalWith(Fulfilment wanted) {
-        return order.bill().subtotal() - order.bill().discount() + deliveryCostWith(wanted);
+        return order.bill().wines() + deliveryCostWith(wanted);
     }
 
     private long deliveryCostWith(Fulfilment wanted) {
@@ -376,7 +376,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     /// Starts or ends the hold [FulfilmentHold#SHORT].
     public void setShort(boolean isShort) {
         if (order.isShort() != isShort) {
-            new DeadlineRules(order, batch).setShort(isShort);
+            deadlines().setShort(isShort);
         }
     }
 

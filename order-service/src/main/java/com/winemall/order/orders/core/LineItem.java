@@ -2,6 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -92,6 +93,11 @@ public record LineItem(
     public PricedLine priced() {
         return new PricedLine(
                 productId, Objects.requireNonNull(title), unitPrice, quantity, packSize);
+    }
+
+    /// Returns the wine and its quantity, without a price.
+    OrderLine toOrderLine() {
+        return new OrderLine(productId, quantity);
     }
 
     /// Returns the coupon's part of the discount, in minor units.

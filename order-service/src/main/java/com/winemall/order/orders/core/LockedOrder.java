@@ -1,7 +1,6 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -243,11 +242,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// that can be paid for is left. An order with other wines stays as it is while it is
     /// undecided, being paid, or paid and in doubt, so the caller tries again.
     public void callOff(List<ProductId> wines, Order.Cancellation why) {
-        var held = order.lines().stream().filter(it -> it.quantity() > 0).toList();
+        var held = order.linesLeft();
         var lines =
                 held.stream()
                         .filter(it -> wines.contains(it.productId()))
-                        .map(it -> new OrderLine(it.productId(), it.quantity()))
+                        .map(LineItem::toOrderLine)
                         .toList();
         if (lines.size() == held.size()) {
             cancel(why);

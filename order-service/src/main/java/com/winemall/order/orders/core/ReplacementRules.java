@@ -96,8 +96,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
     }
 
     private static Stream<OrderLine> unitsOf(Order order) {
-        return order.linesLeft().stream()
-                .map(line -> new OrderLine(line.productId(), line.quantity()));
+        return order.linesLeft().stream().map(LineItem::toOrderLine);
     }
 
     public sealed interface Outcome {

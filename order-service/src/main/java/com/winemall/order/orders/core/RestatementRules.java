@@ -26,7 +26,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
             return List.of();
         }
         List<Restated> events = new ArrayList<>();
-        if (order.status().isInShop() || order.status().hasLeft()) {
+        if (order.status().isPaid()) {
             var paidAt = Objects.requireNonNullElse(payment.capturedAt(), payment.updatedAt());
             events.add(new Restated("ORDER_PAID", paidAt, paid(payment, paidAt)));
         }

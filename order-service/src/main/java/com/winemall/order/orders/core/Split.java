@@ -37,7 +37,7 @@ record Split(List<LineItem> removed, List<LineItem> rest) {
 
     /// Returns the removed units, with one line for each wine.
     List<OrderLine> removedUnits() {
-        return removed.stream().map(it -> new OrderLine(it.productId(), it.quantity())).toList();
+        return removed.stream().map(LineItem::toOrderLine).toList();
     }
 
     /// Returns whether the order keeps at least these units.

@@ -6,6 +6,7 @@ import com.winemall.order.orders.SaleWays;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.OfferedWay;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +39,15 @@ public class OfferedWays {
     ///
     /// @param groups those of the order's customer
     public Set<WayToPay> of(Order order, Set<CustomerGroupId> groups) {
-        var sale = order.saleId();
-        return settings.get()
-                .waysFor(groups, sale == null ? List.of() : sales.waysOf(sale), provider.isSetUp());
+        return settings.get().waysFor(groups, waysOfSale(order), provider.isSetUp());
     }
 
     /// @throws ProblemException `WAY_NOT_OFFERED`
     public void require(WayToPay way, Order order, Set<CustomerGroupId> groups) {
-        var offered = of(order, groups);
+        requireAmong(of(order, groups), way);
+    }
+
+    private static void requireAmong(Set<WayToPay> offered, WayToPay way) {
         if (!offered.contains(way)) {
             throw new ProblemException(
                     OrderProblem.WAY_NOT_OFFERED,
@@ -57,14 +59,18 @@ public class OfferedWays {
     /// Like [#require], for staff who choose for a caller. They decide about the customer, so a way
     /// for any group counts.
     public void requireForStaff(WayToPay way, Order order) {
-        var sale = order.saleId();
+        var shop = settings.get();
+        var ofSale = waysOfSale(order);
         var groups =
-                Stream.concat(
-                                settings.get().waysToPay().offered().stream(),
-                                sale == null ? Stream.empty() : sales.waysOf(sale).stream())
+                Stream.concat(shop.waysToPay().offered().stream(), ofSale.stream())
                         .flatMap(it -> it.groupIds().stream())
                         .map(CustomerGroupId::new)
                         .collect(Collectors.toSet());
-        require(way, order, groups);
+        requireAmong(shop.waysFor(groups, ofSale, provider.isSetUp()), way);
+    }
+
+    private List<OfferedWay> waysOfSale(Order order) {
+        var sale = order.saleId();
+        return sale == null ? List.of() : sales.waysOf(sale);
     }
 }
