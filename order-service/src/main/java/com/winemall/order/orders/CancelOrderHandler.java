@@ -50,7 +50,7 @@ public class CancelOrderHandler {
         return outcome;
     }
 
-    /// Waits some seconds until the order has another status.
+    /// Waits until the order has another status, but at most for [OrderTimes#paymentTimeout].
     public void awaitPayment(Order order) {
         watchers.await(order, it -> it.status() != order.status(), times.paymentTimeout());
     }

@@ -180,8 +180,8 @@ public class OrderBatches {
         AfterCommit.run(() -> log(batch));
     }
 
-    /// Whether anybody waits for a message of this batch. That a customer has opened the provider's
-    /// page only postpones a mail.
+    /// Returns whether a message of this batch has to be sent at once. [PaymentPageOpened] can
+    /// wait, because it only postpones a mail.
     private static boolean isAwaited(OrderBatch batch) {
         return !batch.commands().isEmpty()
                 || !batch.events().stream().allMatch(PaymentPageOpened.class::isInstance);

@@ -42,7 +42,8 @@ public class ShippingStop {
 
     /// It asks the database, so call it only when an order is about to leave.
     public boolean isInForce() {
-        // In this order, a loss that is noticed between the two questions is not missed.
+        // The unnoticed loss is checked first. Otherwise a loss that is noticed between the two
+        // checks would be missed by both.
         return gate.mayHaveUnnoticedLoss() || !unaudited().isEmpty();
     }
 

@@ -1,5 +1,6 @@
 /// What the other modules need to know about the shop itself: whether it has opened, its holidays,
-/// its members, and the merchant's numbers of its wines.
+/// the versions of its terms, and whether a rewind stops selling or shipping. This module also
+/// looks up members, SKUs and stock in other services.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.order.shop;

@@ -100,7 +100,7 @@ class OrderAudit {
 
     /// Order, payment and reductions change in one transaction, so this needs no grace period.
     @Bean
-    Invariant everyWonIsAccountedFor() {
+    Invariant paymentsMatchTheirTotals() {
         return new Invariant(
                 AuditRule.PAYMENT_MATCHES_TOTAL,
                 """

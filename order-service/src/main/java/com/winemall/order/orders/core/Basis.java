@@ -35,7 +35,8 @@ public record Basis(
         return new Basis(couponMinimum, false, isSentForFree, List.of(), 0, 0, 0);
     }
 
-    /// Adds the facts that an unchanged bill still tells.
+    /// Fills in the lines from the bill if they are not stored yet. That is the case until the bill
+    /// changes for the first time.
     Basis completedBy(Bill bill) {
         return lines.isEmpty()
                 ? with(bill.lines().stream().map(Line::of).toList())

@@ -49,7 +49,8 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
                                 }));
     }
 
-    /// If the shop has failed to supply all paid orders, it still bears the smallest parcel.
+    /// Returns what an unpaid order adds to the delivery of the box. If the shop could supply none
+    /// of the paid bottles, the price of the smallest parcel still counts as paid.
     private long increaseBy(BoxMember unpaid) {
         var kept = kept();
         long covered =

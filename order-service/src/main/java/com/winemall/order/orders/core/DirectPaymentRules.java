@@ -211,8 +211,8 @@ public record DirectPaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Looks after a NOTPAYED order whose money had come to cover it without a new entry, for
-    /// example because a line was cancelled.
+    /// Starts the payment of a NOTPAYED order if the recorded money now covers it. That can happen
+    /// without a new entry, for example when a line is cancelled.
     ///
     /// @return false if the order has missed its deadline
     boolean handleDue() {

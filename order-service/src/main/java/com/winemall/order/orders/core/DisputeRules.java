@@ -74,8 +74,8 @@ public record DisputeRules(Order order, OrderBatch batch) {
         return !open.isEmpty();
     }
 
-    /// Returns whether the order has an open dispute. The order's hold is not enough to tell,
-    /// because a test order keeps the hold `TEST_PAYMENT` during a dispute.
+    /// Returns whether the order has an open dispute. An order without a hold has none, which saves
+    /// the query. The hold need not be `DISPUTE`, because a test order keeps `TEST_PAYMENT`.
     boolean isOpen() {
         return order.hold() != null && !with(DisputeStatus.OPEN).isEmpty();
     }

@@ -47,7 +47,7 @@ public record Fulfilment(
             @Nullable String town,
             String country) {
 
-        /// Of an address whose first line has the town.
+        /// Creates an address whose first line includes the town.
         public Address(
                 String recipient,
                 String phone,

@@ -127,6 +127,8 @@ public record RefundRules(Order order, OrderBatch batch) {
                 .sum();
     }
 
+    /// Returns whether the order's refunds return all of its money, including those that are still
+    /// under way.
     boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         return (payment.status() == PaymentStatus.RETURNED && order.keptForBox() == 0)

@@ -29,7 +29,7 @@ public record RefundSteps(
             "the provider has made a refund that the shop has no record of: if that is this one, record it as paid, and otherwise try again";
 
     /// @param ofOrder all refunds of the order
-    /// @param isInDoubt whether the order is
+    /// @param isInDoubt whether the order is in doubt, in which case no new refund is requested
     public RefundAnswer next(
             Refund refund, Payment payment, Collection<Refund> ofOrder, boolean isInDoubt) {
         if (payment.isFromTrialBefore(mode)) {

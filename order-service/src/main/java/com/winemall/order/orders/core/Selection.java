@@ -28,7 +28,8 @@ record Selection(long counted, int bottles, long price, long priceWithoutCoupon)
     }
 
     /// Returns the sums that result from taking one selection of each list. If there are too many,
-    /// the sequence of the lists decides which are left out. The sum of their first ones never is.
+    /// the sequence of the lists decides which are left out. The sum of the first selection of each
+    /// list is always included.
     static List<Selection> combinations(Stream<List<Selection>> choices) {
         return choices.reduce(
                 List.of(NONE),
