@@ -111,15 +111,11 @@ class OrderingIT {
 
     @Test
     void many_orders_share_a_few_transactions() {
-        long before = transactions();
-
         var ids = atOnce(300, _ -> place(order(1)).orderId());
 
         assertThat(ids).doesNotHaveDuplicates();
         assertThat(storedOrders()).isEqualTo(300);
-        assertThat(transactions() - before)
-                .as("transactions, with all that goes on beside")
-                .isLessThan(300);
+        assertThat(transactionsThatStoredOrders()).isLessThan(150);
         saga.await(300, OrderPlaced.class, this::isMine);
     }
 
@@ -346,13 +342,11 @@ class OrderingIT {
         return jdbc.sql("select count(*) from outbox").query(Long.class).single();
     }
 
-    private long transactions() {
+    /// `xmin` names the transaction that has written a row.
+    private long transactionsThatStoredOrders() {
         return jdbc.sql(
-                        """
-                        select xact_commit
-                        from pg_stat_database
-                        where datname = current_database()
-                        """)
+                        "select count(distinct xmin::text) from customer_order where customer_id = ?")
+                .param(customer.id().value())
                 .query(Long.class)
                 .single();
     }

@@ -118,7 +118,12 @@ public final class Shop implements AutoCloseable {
     public OrderId pay(OrderId order, Client by) {
         var answer = startPaying(order, by);
         saga.commitStock(order);
-        assertThat(answer.join().expect(200).text("status")).isEqualTo("PREPARING");
+        // On a busy machine the capture can take longer than the request waits for it.
+        if (answer.join().status() == 202) {
+            by.awaitStatus(order, "PREPARING");
+        } else {
+            assertThat(answer.join().expect(200).text("status")).isEqualTo("PREPARING");
+        }
         return order;
     }
 

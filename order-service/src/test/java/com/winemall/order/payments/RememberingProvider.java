@@ -82,7 +82,6 @@ public final class RememberingProvider implements PaymentProvider {
         down = isDown;
     }
 
-    /// From now on the money is taken when a payment is confirmed.
     public synchronized void setUp(boolean isSetUp) {
         this.isSetUp = isSetUp;
     }
@@ -92,6 +91,7 @@ public final class RememberingProvider implements PaymentProvider {
         return isSetUp;
     }
 
+    /// From now on the money is taken when a payment is confirmed.
     public synchronized void chargesAtOnce(boolean does) {
         chargesAtOnce = does;
     }

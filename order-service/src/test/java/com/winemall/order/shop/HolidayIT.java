@@ -86,7 +86,7 @@ class HolidayIT {
 
     @Test
     void closed_days_are_added_to_the_time_to_collect_and_staff_can_add_more() {
-        var store = shop.visitor.get("/api/fulfilment").text("/stores/0/id");
+        var store = shop.customer.get("/api/stores").expect(200).text("/0/id");
         var pickup = ",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":\"%s\"}".formatted(store);
         var order = shop.pay(shop.accept(shop.order(pickup).expect(202).orderId()));
         var collectBy = shop.admin.post(order, "readiness").expect(200).time("/pickup/collectBy");

@@ -276,7 +276,12 @@ class SpreadsheetsIT {
                         "id",
                         order,
                         "2006-01-31T13:00:00Z");
-                move("order_reduction set requested_at", "order_id", order, "2006-01-31T13:30:00Z");
+                // The audits of other tests would find an old reduction that is still due.
+                move(
+                        "order_reduction set due_at = null, requested_at",
+                        "order_id",
+                        order,
+                        "2006-01-31T13:30:00Z");
                 move("payment set captured_at", "order_id", order, "2006-01-31T14:00:00Z");
                 move("returned_money set at", "order_id", order, "2006-01-31T16:00:00Z");
             }
