@@ -82,6 +82,19 @@ class EntriesIT {
     }
 
     @Test
+    void only_allowed_origins_can_enter_and_they_may_read_the_response() {
+        reply(_ -> Mono.just(ADMITTED));
+
+        var allowed = enter("{}", "Origin", "https://shop.example");
+        var other = enter("{}", "Origin", "https://other.example");
+
+        assertThat(allowed.status()).isEqualTo(201);
+        assertThat(allowed.header("Access-Control-Allow-Origin")).isEqualTo("https://shop.example");
+        assertThat(other.status()).isEqualTo(403);
+        assertThat(batches).hasSize(1);
+    }
+
+    @Test
     void entries_that_wait_go_together_in_their_order_also_if_they_are_unusual() {
         var slow = Sinks.<Object>one();
         reply(_ -> batches.size() == 1 ? slow.asMono() : Mono.just(ADMITTED));

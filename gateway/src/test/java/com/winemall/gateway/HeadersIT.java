@@ -1,6 +1,7 @@
 package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.gateway.server.MetricsServer;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -75,7 +76,12 @@ class HeadersIT {
         Client.of(port).get("/no/such/thing");
         Client.of(port).getAsCustomer("/api/orders/1/payment");
 
-        var metrics = Client.of(server.port()).get("/actuator/prometheus").body();
+        // A request is timed only after its response has been written.
+        var metrics =
+                await().until(
+                                () -> Client.of(server.port()).get("/actuator/prometheus").body(),
+                                it -> it.contains("status=\"404\",uri=\"none\"")
+                                        && it.contains("status=\"200\",uri=\"/api/products/**"));
 
         assertThat(metrics)
                 .containsPattern(

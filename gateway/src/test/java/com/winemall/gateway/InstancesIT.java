@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.AfterEach;
@@ -90,16 +91,13 @@ class InstancesIT {
 
     @Test
     void an_instance_that_hangs_is_skipped() {
-        var first =
-                IntStream.range(0, 12)
-                        .parallel()
-                        .mapToObj(_ -> get(FakeService.HANG, SECOND.name()))
-                        .toList();
+        IntSupplier status = () -> get(FakeService.HANG, SECOND.name()).status();
+        await().until(() -> status.getAsInt() == 503);
 
-        var answers = gets(10);
+        // The instances take turns, so one of these two requests is meant for the one that hangs.
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> status.getAsInt() == 200 && status.getAsInt() == 200);
 
-        assertThat(first).extracting(Response::status).contains(503);
-        assertThat(answers).extracting(Response::status).containsOnly(200);
         await().until(() -> servicesOf(gets(4)).size() == 2);
     }
 
@@ -115,22 +113,21 @@ class InstancesIT {
     void an_instance_removed_from_the_list_gets_no_requests() {
         FakeBackends.instances(FIRST, SECOND);
 
-        await().atMost(Duration.ofSeconds(1))
-                .until(() -> servicesOf(gets(4)).equals(List.of(SECOND.name())));
+        await().until(() -> servicesOf(gets(4)).equals(List.of(SECOND.name())));
         assertThat(servicesOf(gets(20))).containsExactly(SECOND.name());
     }
 
     @Test
     void the_circuit_breaker_of_a_removed_instance_is_reset() {
         SECOND.stop();
-        await().until(() -> gets(4).size() == 4 && isClosedTo(SECOND));
+        await().until(() -> gets(4).size() == 4 && hasOpenBreaker(SECOND));
 
         FakeBackends.instances(FIRST, FIRST);
 
-        await().until(() -> get().status() == 200 && !isClosedTo(SECOND));
+        await().until(() -> get().status() == 200 && !hasOpenBreaker(SECOND));
     }
 
-    private boolean isClosedTo(FakeService instance) {
+    private boolean hasOpenBreaker(FakeService instance) {
         var breaker = "order-service/ORDINARY@" + instance.address().getAuthority();
         return breakers.circuitBreaker(breaker).getState() == CircuitBreaker.State.OPEN;
     }

@@ -57,12 +57,9 @@ class OutageIT {
     @Test
     void a_service_that_hangs_opens_its_circuit_breaker_which_closes_again() {
         var breaker = breaker("notification-service", FakeBackends.NOTIFICATIONS);
-        var first = hanging("/api/notifications");
-        IntStream.range(0, 5).parallel().forEach(_ -> hanging("/api/notifications"));
-        var last = Client.of(port).getAsCustomer("/api/notifications");
 
-        assertThat(first.status()).isEqualTo(503);
-        assertThat(last.status()).isEqualTo(503);
+        hangUntilRefused("/api/notifications");
+
         assertThat(breaker.getMetrics().getNumberOfNotPermittedCalls()).isPositive();
         await().atMost(Duration.ofSeconds(10)).until(() -> status("/api/notifications") == 200);
     }
@@ -78,13 +75,8 @@ class OutageIT {
 
     @Test
     void payments_that_hang_do_not_affect_orders_checkouts_or_webhooks() {
-        IntStream.range(0, 6)
-                .parallel()
-                .mapToObj(_ -> Client.of(port))
-                .forEach(client ->
-                        client.getAsCustomer("/api/orders/1/payment", FakeService.DELAY, "60000"));
+        hangUntilRefused("/api/orders/1/payment");
 
-        assertThat(status("/api/orders/1/payment")).isEqualTo(503);
         assertThat(status("/api/orders/1")).isEqualTo(200);
         assertThat(status("/api/orders/1/payment-sessions")).isEqualTo(200);
         assertThat(status("/api/payments/notifications")).isEqualTo(200);
@@ -170,8 +162,14 @@ class OutageIT {
         return breakers.circuitBreaker(service + "/ORDINARY@" + instance.address().getAuthority());
     }
 
-    private Client.Response hanging(String path) {
-        return Client.of(port).getAsCustomer(path, FakeService.DELAY, "60000");
+    /// Lets requests time out until the gateway also refuses one that the service would answer. A
+    /// fixed number of requests would not do, because a breaker stays open for only half a second.
+    private void hangUntilRefused(String path) {
+        await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> {
+            var hanging = Client.of(port).getAsCustomer(path, FakeService.DELAY, "60000");
+            assertThat(hanging.status()).isEqualTo(503);
+            assertThat(status(path)).isEqualTo(503);
+        });
     }
 
     private int status(String path) {

@@ -22,16 +22,11 @@ public final class Tokens {
 
     private static final Duration LIFETIME = Duration.ofHours(1);
     private static final ECKey OURS = newKey("ours");
-    private static final ECKey NEXT = newKey("next");
 
     private Tokens() {}
 
     public static String publishedKeys() {
         return new JWKSet(OURS.toPublicJWK()).toString();
-    }
-
-    public static String publishedKeysAfterRotation() {
-        return new JWKSet(List.of(OURS.toPublicJWK(), NEXT.toPublicJWK())).toString();
     }
 
     public static String of(String person) {
@@ -56,10 +51,6 @@ public final class Tokens {
                 new JWTClaimsSet.Builder(claims("winemall", person, expiry))
                         .claim(claim, value)
                         .build());
-    }
-
-    public static String signedWithTheNextKey(String person) {
-        return signed(NEXT, claims("winemall", person, inAnHour()));
     }
 
     public static String expired() {

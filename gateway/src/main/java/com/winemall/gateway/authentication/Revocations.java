@@ -25,8 +25,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The access tokens that user-service has revoked. The news are read every second, and what is
-/// known stays in force while user-service is down.
+/// The access tokens that user-service has revoked. New revocations are read every second, and the
+/// known ones stay in force while user-service is down.
 @Component
 public class Revocations {
 

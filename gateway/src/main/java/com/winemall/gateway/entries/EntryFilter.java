@@ -31,6 +31,8 @@ import reactor.core.publisher.Mono;
 
 /// Hands each request for an entry or a claim to [Entries] before a route is looked for, and writes
 /// its response. A request without a token goes on to the routes, which refuse it.
+///
+/// This has to be the last web filter, because an entry passes no filter after it.
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)
 class EntryFilter implements WebFilter {

@@ -16,14 +16,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -55,10 +53,6 @@ class Watches {
     private static final int PER_ADDRESS_MAX = 20;
 
     private static final int PER_CALLER_MAX = 10;
-
-    /// A malformed id is answered with 400.
-    private static final Set<Integer> UNKNOWN =
-            Set.of(HttpStatus.NOT_FOUND.value(), HttpStatus.BAD_REQUEST.value());
 
     /// Matches the service's current time in an answer about a sale. It differs in each answer, so
     /// it is ignored when answers are compared.
@@ -271,7 +265,7 @@ class Watches {
         private void take(ServiceCalls.Response answer) {
             var body = answer.isOk() ? ",\"body\":" + answer.body() : "";
             var content = NOW.matcher(body).replaceAll("");
-            if (!answer.isOk() && !UNKNOWN.contains(answer.status())) {
+            if (!answer.isOk() && !answer.isUnknown()) {
                 return;
             }
             var before = latest;

@@ -9,10 +9,8 @@ import com.winemall.gateway.shared.SharedAnswers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -30,8 +28,6 @@ class Catalogue {
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final int PAGE_SIZE = 100;
-    private static final Set<Integer> UNKNOWN =
-            Set.of(HttpStatus.NOT_FOUND.value(), HttpStatus.BAD_REQUEST.value());
 
     private final SharedAnswers shared;
     private final ServiceCalls calls;
@@ -116,7 +112,7 @@ class Catalogue {
 
     private static Mono<JsonNode> parsed(Mono<ServiceCalls.Response> call) {
         return call.timeout(TIMEOUT)
-                .filter(answer -> !UNKNOWN.contains(answer.status()))
+                .filter(answer -> !answer.isUnknown())
                 .flatMap(answer ->
                         answer.isOk()
                                 ? Mono.just(JsonMapper.shared().readTree(answer.body()))

@@ -1,6 +1,5 @@
 /// The shop's web pages, as built by the module `pages`. The gateway serves them because the login
-/// cookies need pages and API on one origin; an extra server would only be another route. Their
-/// browser tests are here, too: they need the real cookies, headers and Content-Security-Policy.
+/// cookies need the pages and the API on one origin. Their tests are in `pages/tests`.
 @ApplicationModule(
         allowedDependencies = {"authentication", "ratelimit", "routing", "server", "shared"})
 @NullMarked

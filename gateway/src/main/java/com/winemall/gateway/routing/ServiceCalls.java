@@ -84,5 +84,11 @@ public class ServiceCalls {
         public boolean isOk() {
             return status == HttpStatus.OK.value();
         }
+
+        /// Whether nothing has the id in the path. A malformed id is answered with 400.
+        public boolean isUnknown() {
+            return status == HttpStatus.NOT_FOUND.value()
+                    || status == HttpStatus.BAD_REQUEST.value();
+        }
     }
 }

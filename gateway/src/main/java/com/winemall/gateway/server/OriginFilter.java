@@ -13,6 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.cors.reactive.CorsProcessor;
@@ -26,6 +28,7 @@ import reactor.core.publisher.Mono;
 /// Applies the CORS rules. Behind a misconfigured proxy, requests of the shop's own pages look like
 /// cross-origin requests, so a refusal says which setting to change.
 @Component
+@Order(Ordered.HIGHEST_PRECEDENCE + 5)
 class OriginFilter implements WebFilter {
 
     private static final Logger log = LoggerFactory.getLogger(OriginFilter.class);
