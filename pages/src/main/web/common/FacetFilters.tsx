@@ -13,7 +13,7 @@ const { country, region, grape } = messages.shelf;
  */
 export const FACETS = { country, region, grape, producer, vintage, bottleMl: size };
 
-export type Facet = keyof typeof FACETS;
+type Facet = keyof typeof FACETS;
 
 export const FACET_NAMES = Object.keys(FACETS) as Facet[];
 

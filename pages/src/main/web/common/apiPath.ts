@@ -97,7 +97,7 @@ export type NoOthers<Given, Known> = [Given] extends [string | Blob | undefined]
   : Record<Exclude<KeyOf<Given>, KeyOf<Known>>, never>;
 
 /** `T` as it may be sent: an optional field may be undefined, because JSON leaves it out. */
-export type Sent<T> = { [K in keyof T]: Sent<T[K]> | (undefined extends T[K] ? undefined : never) };
+type Sent<T> = { [K in keyof T]: Sent<T[K]> | (undefined extends T[K] ? undefined : never) };
 
 type KeyOf<T> = T extends unknown ? keyof T : never;
 

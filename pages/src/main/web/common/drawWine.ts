@@ -1,9 +1,9 @@
 import type { Wine } from "./api";
 
 /** The fields of a wine that its picture depends on. */
-export type DrawnWine = Pick<Wine, "name" | "producer" | "type" | "country" | "region" | "vintage">;
+type DrawnWine = Pick<Wine, "name" | "producer" | "type" | "country" | "region" | "vintage">;
 
-export type Picture = { src: string; width: number; height: number };
+type Picture = { src: string; width: number; height: number };
 
 type Random = ReturnType<typeof randomFrom>;
 type Colours = { paper: string; ink: string; second: string };

@@ -3,8 +3,7 @@ import { now } from "./clock";
 import { language } from "./language";
 import { shop } from "./shop";
 
-/** The shop's settings. Times are in its zone, wherever the customer is. */
-export const settings = document.documentElement.dataset;
+/** Times are in the shop's zone, wherever the customer is. */
 const timeZone = shop.zone;
 // The number of decimals comes from the shop, because browsers use their own for some currencies,
 // such as none for the forint.
@@ -29,8 +28,8 @@ const inCurrency = new Intl.NumberFormat(locale, {
   minimumFractionDigits: digits,
   maximumFractionDigits: digits,
 });
-/** Amounts are whole numbers of the currency's smallest unit, such as won or cents. */
 export const isInWon = currency === "KRW";
+/** Amounts are whole numbers of the currency's smallest unit, such as won or cents. */
 export const money = (amount: number) =>
   isInWon ? messages.won.amount({ amount }) : inCurrency.format(amount / 10 ** digits);
 /** Formats an amount without its currency, for use beside other amounts. */
@@ -59,12 +58,13 @@ export const milliseconds = dates({
 export const longDay = dates({ weekday: "long", month: "long", day: "numeric" });
 /** 4 December */
 export const day = dates({ month: "long", day: "numeric" });
-/** 4 December 2026 */
+/** Friday 4 December, 14:09 */
 export const dayAndTime = (at: string) => `${longDay(at)}, ${time(at)}`;
+/** 4 December 2026 */
 export const date = dates({ year: "numeric", month: "long", day: "numeric" });
 /** Fri */
 export const weekday = dates({ weekday: "short" });
-/** Compares days in a format that is the same in all languages. */
+/** Whether two times are on the same day in the shop's zone. */
 export const isSameDay = (a: string | number, b: string | number) => longDay(a) === longDay(b);
 
 /** Formats a time of today as "14:09", and any other as "Friday 4 December 14:09". */

@@ -4,7 +4,7 @@ import { observe } from "./clock";
 import { away, isLoggedIn, refreshIfExpired } from "./session";
 
 /** A change of one of the customer's orders, queue positions or coupons. */
-export type Change = {
+type Change = {
   type: "order" | "queue" | "coupon";
   id: string;
   status: string;
@@ -14,7 +14,7 @@ export type Change = {
 };
 
 /** The response to an entry that was sent on the connection. */
-export type Answer = { status: number; retryAfter?: number; body: unknown };
+type Answer = { status: number; retryAfter?: number; body: unknown };
 
 type Frame =
   | Change

@@ -2,8 +2,7 @@ import type { ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { createStore } from "./store";
 
-/** A path such as `/orders/{id}` and its page. The names in braces become properties of the page.
- * */
+/** A path such as `/orders/{id}` and its page, which gets the names in braces as properties. */
 export type Route = [path: string, Page: ComponentType<any>];
 
 export const url = createStore(new URL(location.href));

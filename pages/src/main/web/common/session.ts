@@ -50,6 +50,16 @@ export class Away extends Error {
 /** A payment has to wait for others. It is repeated as after an outage, but the shop is up. */
 export class Busy extends Away {}
 
+/** Returns the problem that a page shows for a failed request. Any other error is thrown again. */
+export function problemOf(error: unknown): Problem {
+  if (error instanceof Refused) return error.problem;
+  if (error instanceof Away) return { status: 0, code: "AWAY" };
+  throw error;
+}
+
+export const isRefusal = (error: unknown, code: string): error is Refused =>
+  error instanceof Refused && error.problem.code === code;
+
 /** Whether the shop or the connection was down at the last request. */
 export const away = createStore(false);
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 
-export type Store<T> = { get(): T; set(value: T): void; use(): T };
+type Store<T> = { get(): T; set(value: T): void; use(): T };
 
 /** A value that components on the page share. */
 export function createStore<T>(value: T): Store<T> {

@@ -1,5 +1,5 @@
 import { useRef, useState } from "preact/hooks";
-import { Away, Refused, type Problem } from "./session";
+import { problemOf, type Problem } from "./session";
 import { logInFirst } from "./member";
 
 /** Runs the action of a button, one at a time, and keeps its error. */
@@ -11,16 +11,14 @@ export function useAction() {
     if (isRunning.current) return;
     isRunning.current = true;
     setState({ isBusy: true });
+    let problem: Problem | undefined;
     try {
       await action();
-      setState({ isBusy: false });
     } catch (error) {
-      if (error instanceof Refused) setState({ isBusy: false, problem: error.problem });
-      else if (error instanceof Away)
-        setState({ isBusy: false, problem: { status: 0, code: "AWAY" } });
-      else throw error;
-      if (error instanceof Refused && error.problem.code === "UNAUTHENTICATED") logInFirst();
+      problem = problemOf(error);
+      if (problem.code === "UNAUTHENTICATED") logInFirst();
     } finally {
+      setState({ isBusy: false, ...(problem && { problem }) });
       isRunning.current = false;
     }
   };

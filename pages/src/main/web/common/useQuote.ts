@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Api, Order, Quote } from "./api";
 import { apiPath } from "./apiPath";
 import { repeatWhileAway } from "./postOnce";
-import { Away, call, Refused, type Problem } from "./session";
+import { call, problemOf, type Problem } from "./session";
 
 type Answer = { quote?: Quote; problem?: Problem };
 
@@ -22,15 +22,12 @@ export function useQuote(
     repeatWhileAway(() =>
       call("POST", apiPath("/api/orders/{id}/quotes", { id: order.id }), { body: request }),
     )
-      .then((quote) => ({ quote }), failureOf)
+      .then(
+        (quote) => ({ quote }),
+        (error) => ({ problem: problemOf(error) }),
+      )
       .then((it) => isCurrent && setAnswer({ key, ...it }));
     return () => void (isCurrent = false);
   }, [key]);
   return answer && answer.key === key ? answer : {};
-}
-
-function failureOf(error: unknown): Answer {
-  if (error instanceof Refused) return { problem: error.problem };
-  if (error instanceof Away) return { problem: { status: 0, code: "AWAY" } };
-  throw error;
 }

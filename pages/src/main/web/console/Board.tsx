@@ -38,6 +38,17 @@ export const Table = ({ label, children }: { label: string; children: ComponentC
   </div>
 );
 
+/** The headings of a table whose columns all hold text. */
+export const Head = ({ titles }: { titles: string[] }) => (
+  <thead>
+    <tr>
+      {titles.map((title) => (
+        <th scope="col">{title}</th>
+      ))}
+    </tr>
+  </thead>
+);
+
 /** The field in which staff give the reason for an action. Customers do not see it. */
 export const Reason = () => (
   <Field name="reason" label={text.reason} hint={text.reasonHint} maxLength={500} required />

@@ -118,7 +118,7 @@ export function Chart({ at, series, time, format = number, labelsBars = false }:
       created.destroy();
     };
   }, []);
-  useEffect(() => plot.current!.setData(data), [at.at(-1), JSON.stringify(tops.at(-1))]);
+  useEffect(() => plot.current!.setData(data), [JSON.stringify(data)]);
 
   return (
     <figure class="stack">

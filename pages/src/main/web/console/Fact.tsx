@@ -9,10 +9,10 @@ export const Fact = ({ name, children }: { name: string; children: ComponentChil
   </div>
 );
 
-/** A number in a `dl` with the class `stats`. */
-export const Figure = ({ name, value }: { name: string; value: number }) => (
+/** A count, or a formatted amount, in a `dl` with the class `stats`. */
+export const Figure = ({ name, value }: { name: string; value: number | string }) => (
   <div>
     <dt>{name}</dt>
-    <dd>{number(value)}</dd>
+    <dd>{typeof value === "number" ? number(value) : value}</dd>
   </div>
 );

@@ -5,7 +5,7 @@ import type { PathFor } from "../common/apiPath";
 import { fieldsOf } from "../common/Field";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
-import { Table } from "./Board";
+import { Head, Table } from "./Board";
 import { FileFailure } from "./FileFailure";
 import { FileField } from "./stock/FileField";
 import { text } from "./text";
@@ -175,13 +175,7 @@ function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: Colu
   return (
     <>
       <Table label={words.columns}>
-        <thead>
-          <tr>
-            {[words.field, words.column, words.examples].map((title) => (
-              <th scope="col">{title}</th>
-            ))}
-          </tr>
-        </thead>
+        <Head titles={[words.field, words.column, words.examples]} />
         <tbody>
           {fields.filter(isShown).map(({ name, required, column }) => (
             <tr key={name}>

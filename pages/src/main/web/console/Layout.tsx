@@ -4,7 +4,8 @@ import { holidays, useHolidays } from "../common/closure";
 import { fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
 import { Frame } from "../common/Frame";
-import { logInFirst, logOut } from "../common/member";
+import { LogOutButton } from "../common/LogOutButton";
+import { logInFirst } from "../common/member";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
 import { SecondFactor } from "../common/SecondFactor";
@@ -44,9 +45,7 @@ export function Layout({
       end={
         <>
           {isStaff && <Find />}
-          <button class="link" type="button" onClick={() => void logOut("/console")}>
-            {text.signOut}
-          </button>
+          <LogOutButton class="link" label={text.signOut} next="/console" />
         </>
       }
     >

@@ -65,16 +65,18 @@ export function useSystem() {
   return { sagas, letters, audit, open, broken, silent, isKnown, faults };
 }
 
+/** Returns a sentence that names the faults, or says that there are none. */
+export const verdictOn = (faults: string[]) =>
+  text.verdict({
+    faults: faults.join(", ").replace(/^./, (first) => first.toUpperCase()),
+    count: faults.length,
+  });
+
 /** The overview for engineers. The heading says whether everything is all right. */
 export function SystemPage() {
   const { sagas, letters, audit, open, broken, silent, isKnown, faults } = useSystem();
   const payments = usePaymentFaults();
-  const verdict = isKnown
-    ? text.verdict({
-        faults: [...faults, ...payments].join(", ").replace(/^./, (first) => first.toUpperCase()),
-        count: [...faults, ...payments].length,
-      })
-    : text.checking;
+  const verdict = isKnown ? verdictOn([...faults, ...payments]) : text.checking;
 
   return (
     <Page title={verdict}>

@@ -6,6 +6,7 @@ import { itemsOf } from "../common/sales";
 import { useLoaded, type Loaded } from "../common/useLoaded";
 import type { Today } from "./api";
 import { Board } from "./Board";
+import { Figure } from "./Fact";
 import { useMoneyTasks, usePaymentFaults } from "./order/PaymentsPage";
 import paths from "./paths.json";
 import { EventState } from "./release/EventState";
@@ -13,7 +14,7 @@ import { sumOf } from "./release/sumOf";
 import { Rows } from "./Rows";
 import { Section } from "./Section";
 import { may } from "./staff";
-import { useSystem } from "./SystemPage";
+import { useSystem, verdictOn } from "./SystemPage";
 import { text } from "./text";
 import { titleOf } from "../common/wineTexts";
 
@@ -65,24 +66,11 @@ function SystemLine() {
   return (
     <p class={faults.length > 0 ? "notice warning" : "soft"}>
       <a href={paths.system}>
-        {text.areas.system}:{" "}
-        {isKnown
-          ? text.verdict({
-              faults: faults.join(", ").replace(/^./, (first) => first.toUpperCase()),
-              count: faults.length,
-            })
-          : text.checking}
+        {text.areas.system}: {isKnown ? verdictOn(faults) : text.checking}
       </a>
     </p>
   );
 }
-
-const Figure = ({ name, value }: { name: string; value: string }) => (
-  <div>
-    <dt>{name}</dt>
-    <dd>{value}</dd>
-  </div>
-);
 
 const Sales = ({ today }: { today: Today | undefined }) => (
   <Section
@@ -114,11 +102,9 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
     {orders && (
       <>
         <dl class="stats">
-          <Figure name={text.orderStates.PREPARING} value={number(orders.toPack)} />
-          {orders.packed > 0 && <Figure name={words.packed} value={number(orders.packed)} />}
-          {orders.ready > 0 && (
-            <Figure name={text.orderStates.READY} value={number(orders.ready)} />
-          )}
+          <Figure name={text.orderStates.PREPARING} value={orders.toPack} />
+          {orders.packed > 0 && <Figure name={words.packed} value={orders.packed} />}
+          {orders.ready > 0 && <Figure name={text.orderStates.READY} value={orders.ready} />}
         </dl>
         {orders.oldestPaidAt && <p>{words.oldest({ at: deadline(orders.oldestPaidAt) })}</p>}
         {orders.onHold > 0 && <p>{words.onHold({ orders: orders.onHold })}</p>}

@@ -20,7 +20,6 @@ export type Participation = Api["Participation"];
 export type Attempt = Api["Attempt"];
 
 export type DeadLetter = Api["DeadLetterView"];
-export type Check = Api["Check"];
 
 export type Finding = Api["Finding"];
 export type OfferedRepairs = Api["OfferedRepairs"];
@@ -32,7 +31,6 @@ export type OpenRefund = Api["Refund"];
 export type Dispute = Api["OfOrder"];
 
 export type Stock = Api["StockView"];
-export type Replenishment = Api["Replenishment"];
 
 export type Allocation = Api["AllocationView"];
 export type AllocationItem = Api["AllocationItem"];
@@ -40,6 +38,5 @@ export type Announcement = Api["AnnouncementView"];
 export type AnnouncementDraft = Api["AnnouncementDraft"];
 export type ListedShare = Api["ListedShare"];
 export type CheckedRow = Api["CheckedRow"];
-export type LoggedAction = Api["LoggedAction"];
 
 export type PoolAudit = Api["AuditView"];

@@ -1,6 +1,6 @@
 import type { PathFor } from "../common/apiPath";
 import { messages } from "../messages";
-import { call, Refused } from "../common/session";
+import { call, isRefusal } from "../common/session";
 import { ConfirmButton } from "../common/ConfirmButton";
 
 type Props = {
@@ -16,7 +16,7 @@ export function LeaveQueue({ place, reload, text = messages.queue }: Props) {
       await call("DELETE", place);
     } catch (error) {
       // The customer left in another tab, or was served just now.
-      if (!(error instanceof Refused) || error.problem.code !== "NOT_IN_QUEUE") throw error;
+      if (!isRefusal(error, "NOT_IN_QUEUE")) throw error;
     }
     await reload();
   };

@@ -3,7 +3,7 @@ import { apiPath } from "../../common/apiPath";
 import { Field } from "../../common/Field";
 import { day, money, time } from "../../common/format";
 import { itemsOf } from "../../common/sales";
-import { Away, call, get, Refused, type Problem } from "../../common/session";
+import { call, get, problemOf, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { Action } from "../Action";
 import type { Allocation, AllocationItem, CheckedRow, ListedShare } from "../api";
@@ -159,9 +159,7 @@ function useChecked(id: string, list: string, round: number) {
         );
         return { rows };
       } catch (error) {
-        if (error instanceof Refused) return { problem: error.problem };
-        if (error instanceof Away) return { problem: { status: 0, code: "AWAY" } };
-        throw error;
+        return { problem: problemOf(error) };
       }
     };
     const timer = setTimeout(async () => {

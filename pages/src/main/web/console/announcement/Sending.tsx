@@ -5,12 +5,13 @@ import { now } from "../../common/clock";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
-import { deadline, duration, number } from "../../common/format";
+import { deadline, duration } from "../../common/format";
 import { instantOf } from "../typedTime";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import type { Announcement } from "../api";
+import { Figure } from "../Fact";
 import { text } from "../text";
 
 type Reload = { reload: () => Promise<void> };
@@ -112,10 +113,7 @@ export function Progress({ of: it, reload }: { of: Announcement } & Reload) {
       )}
       <dl class="stats">
         {Object.entries(figures).map(([name, value]) => (
-          <div>
-            <dt>{words.figures[name as keyof typeof figures]}</dt>
-            <dd>{number(value)}</dd>
-          </div>
+          <Figure name={words.figures[name as keyof typeof figures]} value={value} />
         ))}
       </dl>
       {notSent > 0 && <p class="soft">{words.notSentDetail}</p>}

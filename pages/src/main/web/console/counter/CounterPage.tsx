@@ -1,7 +1,7 @@
 import type { Api } from "../../common/api";
 import { number } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
-import { Board, Table } from "../Board";
+import { Board, Head, Table } from "../Board";
 import { OrderLink } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { Section } from "../Section";
@@ -37,13 +37,7 @@ function Shortage({ productId, name, missing, orders }: Api["StockShortage"]) {
     >
       <p class="notice warning">{words.missing({ missing })}</p>
       <Table label={name}>
-        <thead>
-          <tr>
-            {[text.order, words.paidFor, words.lacks].map((title) => (
-              <th scope="col">{title}</th>
-            ))}
-          </tr>
-        </thead>
+        <Head titles={[text.order, words.paidFor, words.lacks]} />
         <tbody>
           {shown.map((order) => (
             <tr key={order.orderId}>

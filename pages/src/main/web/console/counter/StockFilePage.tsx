@@ -6,7 +6,7 @@ import { Field } from "../../common/Field";
 import { number } from "../../common/format";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { Board, Table } from "../Board";
+import { Board, Head, Table } from "../Board";
 import { FileImport, type ChosenFile } from "../FileImport";
 import { clearOutcome, showOutcome } from "../Outcome";
 import paths from "../paths.json";
@@ -128,16 +128,6 @@ export function StockFilePage() {
     </Board>
   );
 }
-
-const Head = ({ titles }: { titles: string[] }) => (
-  <thead>
-    <tr>
-      {titles.map((title) => (
-        <th scope="col">{title}</th>
-      ))}
-    </tr>
-  </thead>
-);
 
 function Changes({ lines, wines }: Result) {
   const serious = wines.filter(({ taking }) => affectsCustomers(taking));

@@ -4,7 +4,7 @@ import { useQuery } from "../../common/router";
 import { SearchForm } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
 import type { FoundCustomer } from "../api";
-import { Board, Table } from "../Board";
+import { Board, Head, Table } from "../Board";
 import { OrderLink, winesOf } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
@@ -72,13 +72,7 @@ function Found({ q }: { q: string }) {
         <Section title={words.found}>
           {found.size > 0 && (
             <Table label={words.found}>
-              <thead>
-                <tr>
-                  {[text.name, text.address, words.delivery].map((title) => (
-                    <th scope="col">{title}</th>
-                  ))}
-                </tr>
-              </thead>
+              <Head titles={[text.name, text.address, words.delivery]} />
               <tbody>
                 {[...found].map(([id, { name, email, recipient, phone }]) => (
                   <tr key={id}>

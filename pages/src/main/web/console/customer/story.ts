@@ -5,19 +5,17 @@
 
 import type { Order } from "../../common/api";
 import { day, deadline, isSameDay, milliseconds, ordinal, seconds } from "../../common/format";
+import { hasEnded, isUnpaid } from "../../common/orderFacts";
 import { numbersOf } from "../../common/Parcels";
 import type { Attempt, Participation } from "../api";
 import { text } from "../text";
 
 const words = text.customers;
 
-const ENDED = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
-const UNPAID = ["PENDING", "RESERVED", "NOTPAYED", "PAYING"];
-
-export const lookOf = ({ status, refunded, hold }: Order) =>
-  ENDED.includes(status) || refunded || hold === "CHARGEBACK"
+export const lookOf = (order: Order) =>
+  hasEnded(order) || order.refunded || order.hold === "CHARGEBACK"
     ? "ended"
-    : UNPAID.includes(status)
+    : isUnpaid(order)
       ? "warning"
       : "success";
 

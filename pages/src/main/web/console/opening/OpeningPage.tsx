@@ -116,8 +116,10 @@ export function OpeningPage() {
   );
 }
 
-/** The first administrator's account was made on the server, in Korean. While the shop is set up, the
- * account takes the language of the console, so that mails and later logins use it, too. */
+/**
+ * The first administrator never chose the language of their account. While the shop is set up, the
+ * account takes the language of the console, so that mails and later logins use it, too.
+ */
 function AccountLanguage() {
   const { problem, run } = useAction();
   const adopt = async () => {

@@ -1,6 +1,6 @@
+import { countryName } from "../../common/address";
 import { shop } from "../../common/shop";
 import type { Api, PageOf, Wine } from "../../common/api";
-import { language } from "../../common/language";
 import type { Loaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { text } from "../text";
@@ -10,7 +10,6 @@ type Checklist = Api["Checklist"];
 type ProviderStatus = Api["ProviderStatus"];
 
 const words = text.opening;
-const COUNTRIES = new Intl.DisplayNames(language, { type: "region" });
 
 export function seller({ gaps, missingParticulars, settings }: Checklist) {
   const names: Record<string, string> = words.particulars;
@@ -29,7 +28,7 @@ export function seller({ gaps, missingParticulars, settings }: Checklist) {
 export function region({ gaps, withdrawalDaysMin, settings: { region, vat } }: Checklist) {
   if (gaps.includes("WITHDRAWAL_DAYS"))
     return toDo(words.tooFewDays({ min: withdrawalDaysMin, days: region.withdrawalDays }));
-  const chosen = `${COUNTRIES.of(region.country)}, ${region.currency}, ${region.zone}`;
+  const chosen = `${countryName(region.country)}, ${region.currency}, ${region.zone}`;
   return gaps.includes("REGION")
     ? toDo(words.confirmRegion({ now: chosen }))
     : done(chosen, !vat.percent && words.noVat);

@@ -1,13 +1,11 @@
 import type { Order, Refund } from "../../common/api";
 import { boughtLinesOf, isNothingKept, sumOf } from "../../common/bought";
 import { deadline, money, number } from "../../common/format";
+import { hasEnded, isUnpaid } from "../../common/orderFacts";
 import { Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { useTitles } from "./lineTitles";
-
-const ENDED: Order["status"][] = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
-const UNPAID: Order["status"][] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING"];
 
 /** A line has no price until its stock is reserved. */
 const priced = (amount: number) => (amount > 0 ? money(amount) : "–");
@@ -20,7 +18,7 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
   const refunded = sumOf(refunds, "amount");
   // A refund lowers the total of an order that is still active. An order that has ended keeps its
   // total.
-  const isReduced = refunded > 0 && !ENDED.includes(order.status);
+  const isReduced = refunded > 0 && !hasEnded(order);
   return (
     <Section title={text.bill} span={7} aside={<Payment of={order} />}>
       {lines.length > 0 && (
@@ -96,10 +94,11 @@ const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
  * Shows whether an active order is paid. It shows nothing for an order that has ended, because the
  * refunds already say what happened to the money.
  */
-function Payment({ of: { status, paymentDueAt, hold, directPayment } }: { of: Order }) {
-  if (ENDED.includes(status)) return null;
+function Payment({ of: order }: { of: Order }) {
+  const { status, paymentDueAt, hold, directPayment } = order;
+  if (hasEnded(order)) return null;
   if (hold && hold !== "REVIEW") return null;
-  if (!UNPAID.includes(status) && !directPayment?.missing)
+  if (!isUnpaid(order) && !directPayment?.missing)
     return <span class="badge success">{text.isPaid}</span>;
   return (
     <span class="badge warning">

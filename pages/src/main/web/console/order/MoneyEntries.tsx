@@ -3,7 +3,7 @@ import { apiPath } from "../../common/apiPath";
 import { day, money, time } from "../../common/format";
 import { call } from "../../common/session";
 import { Action } from "../Action";
-import { Table } from "../Board";
+import { Head, Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 
@@ -36,13 +36,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
         <p class="soft">{words.noEntries}</p>
       ) : (
         <Table label={words.entries}>
-          <thead>
-            <tr>
-              {[text.at, text.what, words.recordedBy, text.action].map((title) => (
-                <th scope="col">{title}</th>
-              ))}
-            </tr>
-          </thead>
+          <Head titles={[text.at, text.what, words.recordedBy, text.action]} />
           <tbody>
             {entries.map(({ id, kind, means, amount, by, at, withdrawnBy }) => {
               const what = words.kinds[kind]({ amount: money(amount), means: words.means[means] });

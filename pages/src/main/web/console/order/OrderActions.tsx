@@ -17,6 +17,7 @@ import { GiveMoneyBack, RecordMoney } from "./RecordMoney";
 import { RefundForm } from "./RefundForm";
 import { ReplacementForm } from "./Replacements";
 import { CustomerMessage, Reason } from "../Board";
+import { TextArea } from "../TextArea";
 import { takeStep, type Step } from "./takeStep";
 import { WayForCaller } from "./WayForCaller";
 
@@ -255,20 +256,13 @@ function ShipmentFields({ of: shipment }: { of?: Shipment | undefined }) {
     <>
       <CarrierField value={shipment?.carrier} />
       <Field name="trackingNumber" label={text.trackingNumber} defaultValue={first} required />
-      <div class="field">
-        <label for="more">{text.moreParcels}</label>
-        <textarea
-          class="input"
-          id="more"
-          name="more"
-          rows={2}
-          aria-describedby="more-hint"
-          defaultValue={more.join("\n")}
-        />
-        <p class="hint" id="more-hint">
-          {text.oneEachLine}
-        </p>
-      </div>
+      <TextArea
+        name="more"
+        label={text.moreParcels}
+        hint={text.oneEachLine}
+        rows={2}
+        defaultValue={more.join("\n")}
+      />
       <label class="check">
         <input type="checkbox" name="isShared" />
         <span>{text.numberIsShared}</span>

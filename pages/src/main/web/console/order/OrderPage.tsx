@@ -1,6 +1,7 @@
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { day, milliseconds, seconds, time } from "../../common/format";
+import { hasEnded } from "../../common/orderFacts";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import { withElement } from "../../common/withElement";
@@ -25,7 +26,7 @@ import { SagaActions } from "./SagaActions";
 import { waitsFor } from "./SagasPage";
 import { StaffActions } from "./StaffActions";
 import { Track } from "./Track";
-import { Board, Table } from "../Board";
+import { Board, Head, Table } from "../Board";
 import { ShortNotice } from "../counter/ShortNotice";
 import { FormerContact } from "../customer/FormerContact";
 import { boxPathOf } from "../packing/box";
@@ -92,7 +93,9 @@ export function OrderPage({ id }: { id: string }) {
     >
       {order.data.hold && <ShortNotice orderId={id} />}
       <OrderActions order={order.data} withdrawals={withdrawals} reload={reload} />
-      {hasEnded(order.data, it) && <p class="soft">{text.orderEnded}</p>}
+      {hasEnded(order.data) && (!it || it.state === "ORDER_CANCELED") && (
+        <p class="soft">{text.orderEnded}</p>
+      )}
       <Bill order={order.data} refunds={refunds.data ?? []} />
       <Facts order={order.data} />
       {it?.stuckReason && <WhyStuck saga={it} />}
@@ -115,10 +118,6 @@ export function OrderPage({ id }: { id: string }) {
     </Board>
   );
 }
-
-const hasEnded = ({ status }: Order, saga: Saga | undefined) =>
-  ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status) &&
-  (!saga || saga.state === "ORDER_CANCELED");
 
 function Facts({ order }: { order: Order }) {
   const stores = useLoaded(
@@ -212,13 +211,7 @@ function WhyStuck({ saga }: { saga: Saga }) {
 function Log({ entries }: { entries: LogEntry[] }) {
   return (
     <Table label={text.log}>
-      <thead>
-        <tr>
-          {[text.at, text.what, text.message, text.note].map((title) => (
-            <th scope="col">{title}</th>
-          ))}
-        </tr>
-      </thead>
+      <Head titles={[text.at, text.what, text.message, text.note]} />
       <tbody>
         {entries.toReversed().map((entry) => (
           <tr>

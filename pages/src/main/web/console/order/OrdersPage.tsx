@@ -1,5 +1,6 @@
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
+import { numberOf } from "../../common/orderFacts";
 import { SearchForm, Select } from "../../common/SearchForm";
 import type { Saga } from "../api";
 import { CustomerName } from "../customer/CustomerName";
@@ -12,12 +13,7 @@ import { useOrderSearch } from "./useOrderSearch";
 import { useTitles } from "./lineTitles";
 
 /** The last eight characters of an order's id, as customers see it. */
-export const shortId = (id: string) =>
-  id
-    .replaceAll("-", "")
-    .slice(-8)
-    .toUpperCase()
-    .replace(/(.{4})/, "$1 ");
+export const shortId = (id: string) => numberOf({ id });
 
 function Wines({ lines }: { lines: Saga["lines"] }) {
   const titleOf = useTitles(lines);

@@ -10,6 +10,7 @@ import { call, get, Refused } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
+import { newId } from "../newId";
 import { CustomerName } from "../customer/CustomerName";
 import { Recipient } from "../packing/Recipient";
 import { Rows, type Column } from "../Rows";
@@ -18,7 +19,7 @@ import { text } from "../text";
 import { storeOf } from "./Destination";
 import { DirectPaymentRows } from "./DirectPaymentRows";
 import { column } from "./moneyColumns";
-import { MeansChoice, newEntryId, type Means } from "./moneyEntry";
+import { MeansChoice, type Means } from "./MeansChoice";
 import { OrderLink, winesOf } from "./OrdersPage";
 
 type Found = { code: string; orders: Order[] };
@@ -105,7 +106,8 @@ type HandOverProps = { order: Order; code: string; stores: Store[] | undefined }
 
 function HandOver({ order: found, code, stores }: HandOverProps) {
   const [order, setOrder] = useState(found);
-  const [entryId] = useState(newEntryId);
+  // The id stays until the money is recorded, so that a repeated request counts once.
+  const [entryId] = useState(newId);
   const { id } = order;
   const amount = order.directPayment?.missing ?? 0;
   const [isDone, setDone] = useState(false);

@@ -3,19 +3,19 @@ import type { Api, Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import type { Fields } from "../../common/Field";
 import { money } from "../../common/format";
+import { hasEnded } from "../../common/orderFacts";
 import { call, get, Refused } from "../../common/session";
 import { Action } from "../Action";
 import { amountOf, MoneyField } from "../MoneyField";
+import { newId } from "../newId";
 import { text } from "../text";
-import { MeansChoice, newEntryId, type Means } from "./moneyEntry";
+import { MeansChoice, type Means } from "./MeansChoice";
 import { shortId } from "./OrdersPage";
 
 const words = text.direct;
 
 /** `onChange` gets the order as it is afterwards. */
 type Props = { order: Order; onChange: (order: Order) => unknown; isMain?: boolean };
-
-const hasEnded = ({ status }: Order) => ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status);
 
 /** Records money that has arrived. Staff first read and confirm what an unexpected amount does. */
 export function RecordMoney({ order, onChange, isMain = false }: Props) {
@@ -88,7 +88,8 @@ export function GiveMoneyBack({ order, onChange }: Props) {
 type EntryFields = Fields<"amount" | "means" | "acceptDifference">;
 
 function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: Props) {
-  const [entryId, setEntryId] = useState(newEntryId);
+  // The id stays until the money is recorded, so that a repeated request counts once.
+  const [entryId, setEntryId] = useState(newId);
   return async ({ amount, means, acceptDifference }: EntryFields) => {
     const body = {
       id: entryId,
@@ -101,7 +102,7 @@ function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: 
       const changed = await call("POST", apiPath("/api/orders/{id}/money-entries", { id }), {
         body,
       });
-      setEntryId(newEntryId());
+      setEntryId(newId());
       await onChange(changed);
       return changed;
     } catch (error) {

@@ -4,10 +4,11 @@ import { apiPath } from "../../common/apiPath";
 import { Brand } from "../../common/Brand";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
+import { getIfExists } from "../../common/getIfExists";
 import { Page } from "../../common/Page";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
-import { get, Refused } from "../../common/session";
+import { get } from "../../common/session";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { shortId } from "../order/OrdersPage";
@@ -89,15 +90,11 @@ async function load(query: URLSearchParams): Promise<Slips> {
   await loadTitles(orders.flatMap(({ lines }) => lines));
   const names = new Map<string, string>();
   for (const customer of new Set(orders.flatMap(({ customerId }) => customerId ?? []))) {
-    try {
-      const { name } = await retryWhenLimited(() =>
-        get(apiPath("/api/users/{id}", { id: customer })),
-      );
-      names.set(customer, name);
-    } catch (error) {
-      // A customer who has deleted the account still gets the parcel.
-      if (!(error instanceof Refused && error.problem.status === 404)) throw error;
-    }
+    // A customer who has deleted the account still gets the parcel.
+    const member = await retryWhenLimited(() =>
+      getIfExists(apiPath("/api/users/{id}", { id: customer })),
+    );
+    if (member) names.set(customer, member.name);
   }
   return {
     orders,

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { call } from "../../common/session";
-import { Table } from "../Board";
+import { Head, Table } from "../Board";
 import { FileImport, type ChosenFile } from "../FileImport";
 import { CarrierField } from "../order/CarrierField";
 import { OrderLink } from "../order/OrdersPage";
@@ -44,13 +44,7 @@ function Result({ shipped, rows }: Api["ImportedShipments"]) {
       </p>
       {left.length > 0 && (
         <Table label={text.rowsLeftOut({ count: left.length })}>
-          <thead>
-            <tr>
-              {[text.fileRow, text.order, text.why].map((title) => (
-                <th scope="col">{title}</th>
-              ))}
-            </tr>
-          </thead>
+          <Head titles={[text.fileRow, text.order, text.why]} />
           <tbody>
             {left.map(({ row, order, orderId, orderStatus, result }) => (
               <tr>

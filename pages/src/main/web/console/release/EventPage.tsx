@@ -39,7 +39,7 @@ export function EventPage({ id }: { id: string }) {
     () => pace(it),
   );
   if (event.problem) {
-    return <Board title={text.noEvents} />;
+    return <Board title={text.notFound} />;
   }
   if (!it) return <main id="main" class="page" aria-busy="true" />;
 

@@ -7,7 +7,7 @@ import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import { Table } from "../Board";
+import { Head, Table } from "../Board";
 import paths from "../paths.json";
 import { Section } from "../Section";
 import { staff } from "../staff";
@@ -38,13 +38,7 @@ export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen:
       )}
       {entries.length > 0 && (
         <Table label={words.title}>
-          <thead>
-            <tr>
-              {[words.shared, text.customer, text.review.decision].map((title) => (
-                <th scope="col">{title}</th>
-              ))}
-            </tr>
-          </thead>
+          <Head titles={[words.shared, text.customer, text.review.decision]} />
           {groups.map((group) => (
             <tbody key={group}>
               {entries

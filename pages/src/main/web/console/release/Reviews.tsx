@@ -4,7 +4,7 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import type { ReviewGroup } from "../api";
-import { CustomerMessage, Table } from "../Board";
+import { CustomerMessage, Head, Table } from "../Board";
 import { OrderLink, shortId } from "../order/OrdersPage";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -44,15 +44,9 @@ function Group({
     <>
       <h3>{title}</h3>
       <Table label={`${title}, ${shortId(orders[0]!.id)}`}>
-        <thead>
-          <tr>
-            {[text.order, text.customer, words.destination, text.bottles, words.decision].map(
-              (column) => (
-                <th scope="col">{column}</th>
-              ),
-            )}
-          </tr>
-        </thead>
+        <Head
+          titles={[text.order, text.customer, words.destination, text.bottles, words.decision]}
+        />
         <tbody>
           {orders.map(
             ({ id, customerId, name, email, address, quantity, status, held, clearedBy }) => (

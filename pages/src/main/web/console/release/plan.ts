@@ -4,7 +4,7 @@ import type { EventItem } from "../api";
 import { amountOf, typedAmount } from "../MoneyField";
 import { daysAfter, eveningIn, instantOf, minuteOf } from "../typedTime";
 
-export type Kind = "RELEASE" | "ALLOCATION" | "BALLOT";
+type Kind = "RELEASE" | "ALLOCATION" | "BALLOT";
 
 /** The values of the form that plans a release, an allocation or a ballot. */
 export type TypedPlan = ReturnType<typeof typedPlanOf>;

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import type { Api } from "../../common/api";
 import { apiPath, type ApiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { day, money, number } from "../../common/format";
+import { day, money } from "../../common/format";
 import { useQuery } from "../../common/router";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -10,6 +10,7 @@ import { orderedTitleOf } from "../../common/wineTexts";
 import { Board } from "../Board";
 import { Chart } from "../Chart";
 import { download } from "../download";
+import { Figure } from "../Fact";
 import paths from "../paths.json";
 import { Section } from "../Section";
 import { may, type Area } from "../staff";
@@ -87,16 +88,10 @@ function Sales({ path, days, choose }: Props) {
 const Total = ({ of: total }: { of: Api["SalesFigures"] }) => (
   <dl class="stats sales-total">
     {(["gross", "net", "vat", "paid", "returned"] as const).map((it) => (
-      <div>
-        <dt>{words[it]}</dt>
-        <dd>{money(total[it])}</dd>
-      </div>
+      <Figure name={words[it]} value={money(total[it])} />
     ))}
     {(["orders", "bottles"] as const).map((it) => (
-      <div>
-        <dt>{words[it]}</dt>
-        <dd>{number(total[it])}</dd>
-      </div>
+      <Figure name={words[it]} value={total[it]} />
     ))}
   </dl>
 );
@@ -108,7 +103,6 @@ function Details({ of: report }: { of: Report }) {
     <>
       <Section title={words.perDay}>
         <Chart
-          key={values.join()}
           at={days.map(({ startsAt }) => startsAt)}
           series={[{ label: words.gross, values, colour: 1 }]}
           time={day}

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
+import { newId } from "../newId";
 import { text } from "../text";
 import { textOf } from "../textOf";
 import {
@@ -52,12 +53,6 @@ const pickupOf = (fields: Fields) => ({
 });
 
 type Draft = Partial<Api["PickupStore"]> & { id: string };
-
-/** `crypto.randomUUID` is missing on pages that are not served by HTTPS. */
-const newId = () =>
-  "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", () =>
-    Math.floor(Math.random() * 16).toString(16),
-  );
 
 function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
   const labels = words.fields.PICKUP;

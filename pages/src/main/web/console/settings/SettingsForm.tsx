@@ -16,7 +16,7 @@ import { lastChangeOf, type SectionName, type Settings, type View } from "./valu
 const words = text.settings;
 
 /** The newest settings that the page knows. */
-export type Latest = { view: View; reload: () => Promise<void> };
+type Latest = { view: View; reload: () => Promise<void> };
 
 type BoardProps = { title: string; children: (latest: Latest) => ComponentChildren };
 

@@ -6,6 +6,7 @@ import { secondsOf } from "../../common/format";
 import { language, languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { text } from "../text";
+import { TextArea } from "../TextArea";
 
 type CheckProps = { name: string; isChecked: boolean; children: ComponentChildren };
 
@@ -124,7 +125,6 @@ type TextProps = {
 /** A text in each language, as the fields that `textOf` reads. */
 export function AllLanguages(props: TextProps) {
   const { name, label, value, rows, maxLength = 400, isRequired = false } = props;
-  const id = useId();
   return (
     <div class="side-by-side">
       {languages.map((it) => {
@@ -137,10 +137,7 @@ export function AllLanguages(props: TextProps) {
           required: isRequired && it === language,
         };
         return rows ? (
-          <div class="field">
-            <label for={`${id}-${it}`}>{title}</label>
-            <textarea class="input" id={`${id}-${it}`} rows={rows} {...input} />
-          </div>
+          <TextArea label={title} rows={rows} {...input} />
         ) : (
           <Field label={title} {...input} />
         );

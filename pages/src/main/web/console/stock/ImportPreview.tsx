@@ -1,6 +1,6 @@
 import type { Api } from "../../common/api";
 import { sizeOf } from "../../common/pictures";
-import { Table } from "../Board";
+import { Head, Table } from "../Board";
 import { text } from "../text";
 import { labelOf, valueOf } from "./importCells";
 import { ImportRemarks } from "./ImportRemarks";
@@ -53,13 +53,7 @@ function NewWines({ of: rows, total }: { of: Example[]; total: number }) {
     <>
       <h3>{title}</h3>
       <Table label={title}>
-        <thead>
-          <tr>
-            {[text.fileRow, ...columns.map(labelOf)].map((label) => (
-              <th scope="col">{label}</th>
-            ))}
-          </tr>
-        </thead>
+        <Head titles={[text.fileRow, ...columns.map(labelOf)]} />
         <tbody class="import-rows">
           {shown.map(({ row, wine }) => (
             <tr key={row}>

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { number } from "../../common/format";
 import { fill } from "../../messages";
-import { Table } from "../Board";
+import { Head, Table } from "../Board";
 import { Choice, type Option } from "../settings/controls";
 import { text } from "../text";
 import { labelOf, valueOf } from "./importCells";
@@ -56,13 +56,7 @@ function Remarks({ title, rows }: { title: (values: { count: number }) => string
         </>
       )}
       <Table label={title({ count: rows.length })}>
-        <thead>
-          <tr>
-            {[text.fileRow, text.wine, text.why].map((label) => (
-              <th scope="col">{label}</th>
-            ))}
-          </tr>
-        </thead>
+        <Head titles={[text.fileRow, text.wine, text.why]} />
         <tbody class="import-rows">
           {shown.map(({ row, wine, remarks }) => (
             <tr key={row}>

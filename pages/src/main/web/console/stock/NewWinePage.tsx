@@ -32,7 +32,7 @@ import { useQuery } from "../../common/router";
 export function NewWinePage() {
   const id = useQuery()[0].get("copy");
   const original = useLoaded(id ? apiPath("/api/products/{id}", { id }) : undefined);
-  if (id && original.problem) return <Board title={text.noWines} />;
+  if (id && original.problem) return <Board title={text.notFound} />;
   if (id && original.data?.id !== id) return <main id="main" class="page" aria-busy="true" />;
   return <NewWine key={id} original={id ? original.data : undefined} />;
 }

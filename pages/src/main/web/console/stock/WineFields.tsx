@@ -13,6 +13,7 @@ import {
 import { messages } from "../../messages";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
+import { TextArea } from "../TextArea";
 import { TRANSLATED, translationFields, translationLabel } from "./fieldLabels";
 import { ScoreFields, splitScores } from "./ScoreFields";
 
@@ -263,24 +264,9 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
   );
 }
 
-type NoteProps = { name: string; label: string; defaultValue: string };
-
-function Note({ name, label, defaultValue }: NoteProps) {
-  const id = useId();
-  return (
-    <div class="field">
-      <label for={id}>{label}</label>
-      <textarea
-        class="input"
-        id={id}
-        name={name}
-        rows={4}
-        maxLength={4000}
-        defaultValue={defaultValue}
-      />
-    </div>
-  );
-}
+const Note = (field: Record<"name" | "label" | "defaultValue", string>) => (
+  <TextArea {...field} rows={4} maxLength={4000} />
+);
 
 type Terms = Api["Terms"];
 

@@ -24,6 +24,7 @@ import { WinePhoto } from "./WinePhoto";
 import { WineStatus } from "./WineStatus";
 import { titleOf } from "../../common/wineTexts";
 import { Action } from "../Action";
+import { Board } from "../Board";
 import { CaseNotice } from "./CaseNotice";
 
 export function WinePage({ id }: { id: string }) {
@@ -32,13 +33,7 @@ export function WinePage({ id }: { id: string }) {
   const stock = useLoaded(apiPath("/api/products/{id}/stock", { id }), () => 5_000);
   const terms = useLoaded("/api/products/terms").data;
   const [openOrders, setOpenOrders] = useState<string[]>([]);
-  if (wine.problem) {
-    return (
-      <Page title={text.noWines}>
-        <h1>{text.noWines}</h1>
-      </Page>
-    );
-  }
+  if (wine.problem) return <Board title={text.notFound} />;
   if (!wine.data) return <main id="main" class="page" aria-busy="true" />;
 
   const title = titleOf(wine.data);

@@ -10,7 +10,7 @@ import { date } from "../../common/format";
 import { enter, member, type Member } from "../../common/member";
 import { useQuery } from "../../common/router";
 import { Code } from "../../common/SecondFactor";
-import { call, Refused } from "../../common/session";
+import { call, isRefusal } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { useTurn } from "./useTurn";
@@ -181,6 +181,3 @@ export function Passkeys({ of: owner }: { of: Member }) {
     </>
   );
 }
-
-const isRefusal = (error: unknown, code: string) =>
-  error instanceof Refused && error.problem.code === code;

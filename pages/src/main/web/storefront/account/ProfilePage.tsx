@@ -17,11 +17,13 @@ import { Unloaded } from "../Unloaded";
 import { AccountPage } from "./AccountPage";
 import { Advertising } from "./Advertising";
 import { CurrentPassword } from "../../common/CurrentPassword";
+import { LogOutButton } from "../../common/LogOutButton";
 import { memberData } from "./memberData";
 import { NewPassword } from "./NewPassword";
 import { Passkeys } from "./Passkeys";
 import { ProviderLinks } from "./Providers";
 import { SecondFactor } from "../../common/SecondFactor";
+import { orderedTitleOf } from "../../common/wineTexts";
 
 const ME = "/api/users/me";
 
@@ -139,9 +141,7 @@ export function ProfilePage() {
         )}
       </div>
       <div class="row">
-        <button class="button" type="button" onClick={() => void logOut("/")}>
-          {text.logOut}
-        </button>
+        <LogOutButton class="button" label={text.logOut} next="/" />
       </div>
     </AccountPage>
   );
@@ -172,7 +172,7 @@ function StillToCome() {
       <ul>
         {orders.map((order) => (
           <li key={order.id}>
-            <a href={`/orders/${order.id}`}>{order.lines.map(({ name }) => name).join(", ")}</a>:{" "}
+            <a href={`/orders/${order.id}`}>{order.lines.map(orderedTitleOf).join(", ")}</a>:{" "}
             {orderTexts.orders.statuses[order.status]}
           </li>
         ))}

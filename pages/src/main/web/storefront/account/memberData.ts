@@ -1,7 +1,7 @@
 import type { PageOf } from "../../common/api";
 import { apiPath, atPage, type ListPath, type PathFor, type RowOf } from "../../common/apiPath";
+import { getIfExists } from "../../common/getIfExists";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
-import { get, Refused } from "../../common/session";
 
 const size = 100;
 
@@ -62,8 +62,4 @@ async function all<P extends ListPath>(path: P) {
 }
 
 /** Loads a resource, and returns undefined if it does not exist. */
-const load = <P extends PathFor<"GET">>(path: P) =>
-  retryWhenLimited(() => get(path)).catch((error: unknown) => {
-    if (error instanceof Refused && error.problem.status === 404) return undefined;
-    throw error;
-  });
+const load = <P extends PathFor<"GET">>(path: P) => retryWhenLimited(() => getIfExists(path));

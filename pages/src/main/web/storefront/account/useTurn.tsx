@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { enter } from "../../common/member";
-import { away, Away, call, Refused } from "../../common/session";
+import { away, Away, call, isRefusal, Refused } from "../../common/session";
 import { loginTexts } from "../../messages/later";
 
 const NOTICE_AFTER = 2_000;
@@ -14,8 +14,7 @@ const isTemporary = (error: unknown): error is Away | Refused =>
   (error instanceof Refused &&
     ["TOO_MANY_REQUESTS", "REQUEST_IN_PROGRESS"].includes(error.problem.code));
 
-const isLimited = (error: unknown): error is Refused =>
-  error instanceof Refused && error.problem.code === "TOO_MANY_REQUESTS";
+const isLimited = (error: unknown): error is Refused => isRefusal(error, "TOO_MANY_REQUESTS");
 
 /** Sends the requests of a login or a form with a password, which wait for their turn at the gateway. */
 export function useTurn() {

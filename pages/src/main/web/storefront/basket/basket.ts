@@ -10,7 +10,7 @@ function read(): BasketLine[] {
   return JSON.parse(localStorage.getItem("basket") ?? "[]");
 }
 
-/** Updates the basket in other tabs. */
+// Another tab may change the basket.
 addEventListener("storage", ({ key }) => {
   if (key === "basket" || key === null) basket.set(read());
 });

@@ -5,7 +5,7 @@ import type { BallotView, Entry } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { dayAndTime } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
-import { bottlesOf, hasEnded } from "../order/facts";
+import { bottlesOf, hasEnded } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";

@@ -5,7 +5,7 @@ import { apiPath } from "../../common/apiPath";
 import { ordinal } from "../../common/format";
 import { titleOf } from "../../common/wineTexts";
 import { LeaveQueue } from "../LeaveQueue";
-import { bottlesOf, hasEnded, isUnpaid } from "../order/facts";
+import { bottlesOf, hasEnded, isUnpaid } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";

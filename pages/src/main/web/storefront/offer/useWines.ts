@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
+import { getIfExists } from "../../common/getIfExists";
 import { preloaded } from "../../common/preloaded";
-import { get, Refused } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import type { Loaded } from "../../common/useLoaded";
 
@@ -48,11 +48,4 @@ export function useWines<Item extends { productId: string }>(
   };
 }
 
-async function find(id: string) {
-  try {
-    return await get(pathOf(id));
-  } catch (error) {
-    if (error instanceof Refused && error.problem.status === 404) return null;
-    throw error;
-  }
-}
+const find = async (id: string) => (await getIfExists(pathOf(id))) ?? null;

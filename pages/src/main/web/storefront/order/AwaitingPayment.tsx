@@ -14,7 +14,7 @@ import { MoreTimeButton } from "./MoreTimeButton";
 import { PayButton } from "./PayButton";
 import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
-import { bottlesOf } from "./facts";
+import { bottlesOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
 import { laterSlots } from "../laterSlots";
 

@@ -7,7 +7,7 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { delivery } from "../../messages/later";
-import { numberOf } from "./facts";
+import { numberOf } from "../../common/orderFacts";
 import type { OrderProps } from "./OrderProps";
 
 const text = delivery.box;

@@ -3,7 +3,7 @@ import type { OrderLine } from "../../common/api";
 import { money } from "../../common/format";
 import { orderedTitleOf } from "../../common/wineTexts";
 import { cancel, isPaid } from "./CancelButton";
-import { bottlesOf } from "./facts";
+import { bottlesOf } from "../../common/orderFacts";
 import { GiveUpButton } from "./GiveUpButton";
 import type { OrderProps } from "./OrderProps";
 

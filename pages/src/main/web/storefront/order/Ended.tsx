@@ -5,7 +5,7 @@ import { fill, messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import type { EndedProps } from "../laterSlots";
 import { StatusPanel } from "../StatusPanel";
-import { hasRecordedMoney, moneyOf } from "./facts";
+import { hasRecordedMoney, moneyOf } from "../../common/orderFacts";
 
 /** Shows why an order has ended, what happens to the money, and how to buy the wine after all. */
 export function Ended({ order, entries, refunds }: EndedProps) {

@@ -3,9 +3,11 @@ import { apiPath } from "../../common/apiPath";
 import { orderTexts } from "../../messages/later";
 import type { Order, OrderLine, ReturnReason, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
+import { Failure } from "../../common/Failure";
 import { longDay, money } from "../../common/format";
 import { ReturnReasonField } from "../../common/ReturnReasonField";
 import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { orderedTitleOf } from "../../common/wineTexts";
 import { GiveUpButton } from "./GiveUpButton";
@@ -24,6 +26,7 @@ type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
 export function GiveBack({ order, line, of }: Props) {
   const text = orderTexts.withdrawal;
   const [reason, setReason] = useState<ReturnReason>("CHANGED_MIND");
+  const keeping = useAction();
   const explain = reason === "CHANGED_MIND" ? text.detail : text.shopsFault;
   const requested = of.data?.withdrawals.filter(
     ({ productId, status }) => productId === line.productId && status === "REQUESTED",
@@ -34,6 +37,8 @@ export function GiveBack({ order, line, of }: Props) {
   // There is no deadline until the delivery has been recorded.
   const until = of.data?.until;
   const isInTime = !until || now() < Date.parse(until);
+  const keep = (id: string) =>
+    call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(of.reload);
   return (
     <>
       {requested.map(({ id, quantity, reason: stated }) => (
@@ -43,15 +48,15 @@ export function GiveBack({ order, line, of }: Props) {
           <button
             class="link"
             type="button"
-            onClick={() =>
-              void call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(of.reload)
-            }
+            aria-disabled={keeping.isBusy}
+            onClick={() => void keeping.run(() => keep(id))}
           >
             {text.keep}
           </button>
         </div>
       ))}
 
+      <Failure of={keeping.problem} />
       {isInTime && !order.refunded && !order.replaces && left > 0 && (
         <GiveUpButton
           order={order}

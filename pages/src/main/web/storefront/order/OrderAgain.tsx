@@ -3,18 +3,14 @@ import { apiPath } from "../../common/apiPath";
 import { delivery as text } from "../../messages/later";
 import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
+import { getIfExists } from "../../common/getIfExists";
 import { go } from "../../common/router";
-import { get, Refused } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { addToBasket, basket } from "../basket/basket";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 /** The wine of an order that has ended unpaid may have become a draft, which customers cannot read. */
-const findWine = (id: string) =>
-  get(apiPath("/api/products/{id}", { id })).catch((error: unknown) => {
-    if (error instanceof Refused && error.problem.status === 404) return undefined;
-    throw error;
-  });
+const findWine = (id: string) => getIfExists(apiPath("/api/products/{id}", { id }));
 
 /** Puts the wines of an order into the basket, at today's prices, as far as they are in stock. */
 export function OrderAgain({ order }: { order: Order }) {

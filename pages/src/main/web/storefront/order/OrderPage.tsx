@@ -11,7 +11,7 @@ import { UnderWay } from "./UnderWay";
 import { useHistory } from "./useHistory";
 import { type Payment, usePayment } from "./usePayment";
 import { useOrder } from "./useOrder";
-import { numberOf } from "./facts";
+import { numberOf } from "../../common/orderFacts";
 
 /**
  * An order with its status, its lines and its timeline. A customer who returns from the payment

@@ -11,7 +11,7 @@ import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { CancelLineButton } from "./CancelLineButton";
-import { hasEnded, unitsOf } from "./facts";
+import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { GiveBack, useWithdrawals } from "./GiveBack";
 import { OrderAgain } from "./OrderAgain";
 import type { OrderProps } from "./OrderProps";
@@ -117,10 +117,10 @@ export function OrderSummary({
  * Whether "Order again" is offered. An ended order with one wine does not need it, because its
  * status links to that wine.
  */
-const canBeRepeated = ({ status, lines }: Order) =>
-  ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status)
-    ? lines.length > 1
-    : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) && lines.length > 0;
+const canBeRepeated = (order: Order) =>
+  hasEnded(order)
+    ? order.lines.length > 1
+    : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(order.status) && order.lines.length > 0;
 
 /** Returns the VAT that is included in the total, which is 0 if the order has no rate. */
 function vatIn({ total, conditions }: Order): number {

@@ -12,7 +12,7 @@ import { AccountPage } from "../account/AccountPage";
 import { PasskeyOffer } from "../account/Passkeys";
 import { Unloaded } from "../Unloaded";
 import { OrderAgain } from "./OrderAgain";
-import { bottlesOf } from "./facts";
+import { bottlesOf } from "../../common/orderFacts";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 /** The customer's orders. Those that have to be paid come first. */

@@ -4,7 +4,7 @@ import { messages } from "../../messages";
 import type { Api, Order } from "../../common/api";
 import { money } from "../../common/format";
 import { go } from "../../common/router";
-import { Away, call, Refused, shownTotalKey } from "../../common/session";
+import { Away, call, isRefusal, shownTotalKey } from "../../common/session";
 import { shop } from "../../common/shop";
 import { Failure } from "../../common/Failure";
 import { repeatWhileAway } from "../../common/postOnce";
@@ -62,7 +62,7 @@ async function startSession(id: string, chosen: Api["Start"]) {
     const body = { termsVersion: shop.terms, ...chosen };
     return await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }), { body });
   } catch (error) {
-    const isBusy = error instanceof Refused && error.problem.code === "PAYMENT_UNAVAILABLE";
+    const isBusy = isRefusal(error, "PAYMENT_UNAVAILABLE");
     throw isBusy ? new Away(error.retryAfter) : error;
   }
 }

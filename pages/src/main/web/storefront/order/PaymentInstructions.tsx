@@ -10,7 +10,7 @@ import { orderTexts } from "../../messages/later";
 import type { InstructionsProps } from "../laterSlots";
 import { StatusPanel } from "../StatusPanel";
 import { CancelButton } from "./CancelButton";
-import { numberOf } from "./facts";
+import { numberOf } from "../../common/orderFacts";
 import { UnderWay } from "./UnderWay";
 import { WayChoice } from "./WayChoice";
 

@@ -5,7 +5,7 @@ import { deadline, money, seconds } from "../../common/format";
 import { language } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { member } from "../../common/member";
-import { hasRecordedMoney, moneyOf } from "./facts";
+import { hasRecordedMoney, moneyOf } from "../../common/orderFacts";
 
 type Props = {
   order: Order;

@@ -3,7 +3,7 @@ import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import { Away, Busy, Refused, shownTotalKey, type Problem } from "../../common/session";
+import { Busy, problemOf, shownTotalKey, type Problem } from "../../common/session";
 import { noteOf } from "./checkoutNote";
 
 /** After these problems, a reload continues the payment. */
@@ -59,10 +59,9 @@ async function pay(id: string, token: string): Promise<Payment> {
     };
   } catch (error) {
     if (error instanceof Busy) return { problem: { status: 503, code: "BUSY" } };
-    if (error instanceof Away) return { problem: { status: 0, code: "AWAY" } };
-    if (!(error instanceof Refused)) throw error;
+    const problem = problemOf(error);
     // NOT_PAYABLE means that another tab or the provider itself completed the payment first. The
     // order then shows the result.
-    return error.problem.code === "NOT_PAYABLE" ? {} : { problem: error.problem };
+    return problem.code === "NOT_PAYABLE" ? {} : { problem };
   }
 }

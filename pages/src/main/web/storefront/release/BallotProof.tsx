@@ -2,8 +2,9 @@ import { useState } from "preact/hooks";
 import type { Api, SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
+import { getIfExists } from "../../common/getIfExists";
 import { announcedHash } from "../../common/lottery";
-import { Away, get, isLoggedIn, Refused } from "../../common/session";
+import { Away, get, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { titleOf } from "../../common/wineTexts";
 import { proofTexts as text, releaseTexts } from "../../messages/later";
@@ -147,12 +148,7 @@ function firstSighting(id: string, listHash: string): Sighting {
 
 async function ownReceipt(id: string) {
   if (!isLoggedIn()) return undefined;
-  try {
-    return (await get(apiPath("/api/events/{id}/lots/me", { id }))).receipt;
-  } catch (error) {
-    if (error instanceof Refused && error.problem.status === 404) return undefined;
-    throw error;
-  }
+  return (await getIfExists(apiPath("/api/events/{id}/lots/me", { id })))?.receipt;
 }
 
 /** Streams a public file. It has no time limit, and no token that tells the shop who is asking. */

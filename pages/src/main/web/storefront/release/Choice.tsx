@@ -1,6 +1,6 @@
 import { offerTexts, releaseTexts } from "../../messages/later";
 import type { Order, SaleEvent } from "../../common/api";
-import { hasEnded, isUnpaid, unitsOf } from "../order/facts";
+import { hasEnded, isUnpaid, unitsOf } from "../../common/orderFacts";
 import { Quantity } from "../Quantity";
 import { limitOf } from "../../common/openingOf";
 import type { Wanted } from "./useWanted";

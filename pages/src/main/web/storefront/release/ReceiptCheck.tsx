@@ -3,8 +3,9 @@ import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
 import { milliseconds } from "../../common/format";
-import { get, getText, isLoggedIn, Refused } from "../../common/session";
+import { get, getText, isLoggedIn } from "../../common/session";
 import { Failure } from "../../common/Failure";
+import { getIfExists } from "../../common/getIfExists";
 import { useAction } from "../../common/useAction";
 import { verifyPlace, type Verdict } from "./verifyPlace";
 import { announcedHash } from "../../common/lottery";
@@ -93,12 +94,8 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
 
 /** Fetches the receipt of the customer's admission, or else that of the lot. */
 async function ownReceipt(id: string) {
-  try {
-    const entry = await get(apiPath("/api/events/{id}/entries/me", { id }));
-    if (entry.outcome === "ADMITTED" && entry.receipt) return entry.receipt;
-  } catch (error) {
-    if (!(error instanceof Refused) || error.problem.status !== 404) throw error;
-  }
+  const entry = await getIfExists(apiPath("/api/events/{id}/entries/me", { id }));
+  if (entry?.outcome === "ADMITTED" && entry.receipt) return entry.receipt;
   return (await get(apiPath("/api/events/{id}/lots/me", { id }))).receipt;
 }
 

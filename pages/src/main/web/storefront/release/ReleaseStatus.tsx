@@ -21,7 +21,7 @@ import { useWanted } from "./useWanted";
 import { CalledOff, Checklist, LotteryRules, PlaceReceipt, Unpaid } from "./parts";
 import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
-import { hasEnded, unitsOf } from "../order/facts";
+import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { mayHavePlace } from "../places";
 
 // These parts are in the later download. Only members see them, and their browsers have already

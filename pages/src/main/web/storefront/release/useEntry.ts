@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
-import { call, isLoggedIn, Refused } from "../../common/session";
+import { call, isLoggedIn, isRefusal, Refused } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { mayHavePlace, rememberPlace } from "../places";
 import { useAction } from "../../common/useAction";
@@ -45,7 +45,7 @@ export function useEntry(
     try {
       setEntered(await call("GET", ownPath));
     } catch (error) {
-      if (!(error instanceof Refused) || error.problem.code !== "ENTRY_NOT_FOUND") throw error;
+      if (!isRefusal(error, "ENTRY_NOT_FOUND")) throw error;
       setEntered(null);
     }
   };

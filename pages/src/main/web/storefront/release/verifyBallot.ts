@@ -38,7 +38,7 @@ type ResultEnd = { wins: number; listHash: string; lotterySecret: string; beacon
 /** The hash of a list, and when this device first saw it, in milliseconds of its own clock. */
 export type Sighting = { listHash: string; at: number };
 
-export type Evidence = {
+type Evidence = {
   id: string;
   ballot: Api["BallotView"];
   /** The ids of the wines, in the offer's order. */

@@ -1,7 +1,7 @@
 import { sha256 } from "../../common/sha256";
 
 /** A line of the published log, described in `docs/admission-log.md`. */
-export type Admission = {
+type Admission = {
   number: number;
   person: string;
   units: number;

@@ -1,7 +1,9 @@
-import type { Order, TimelineEntry } from "../../common/api";
+import type { Order, TimelineEntry } from "./api";
 
-/** Whether the money of an ended order is returned already, still being returned, was only authorised, or
- * was never asked for. Some providers charge when they authorise. */
+/**
+ * Says what has become of the money of an ended order. It was never asked for, was only authorised,
+ * is being returned, or has been returned. Some providers charge when they authorise.
+ */
 export function moneyOf(entries: TimelineEntry[]): "none" | "released" | "returning" | "returned" {
   const payments = entries.filter(({ step }) => step === "PAYMENT");
   if (payments.some(({ outcome }) => outcome === "ENDED")) return "returned";
