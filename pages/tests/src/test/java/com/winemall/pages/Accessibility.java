@@ -165,7 +165,7 @@ final class Accessibility {
         browser.send("Page.setFontSizes", sizes.getAsJsonObject());
     }
 
-    /// The pages have no frames, which need the other, slower mode.
+    /// axe's legacy mode is faster. It skips frames of other origins, which these pages lack.
     private static List<Rule> violations(Page page) {
         var options = new AxeRunOptions();
         options.setResultTypes(List.of("violations"));

@@ -1,8 +1,8 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.StorefrontIT.button;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
@@ -87,9 +87,5 @@ class ConfirmEmailIT {
         assertThat(page.getByRole(AriaRole.ALERT))
                 .hasText(
                         "There have been too many failed sign-in attempts. Please try again in 30 seconds.");
-    }
-
-    private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
     }
 }

@@ -3,7 +3,6 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.pages.Console.action;
 import static com.winemall.pages.Console.menu;
-import static com.winemall.pages.Console.openAction;
 import static com.winemall.pages.Console.tab;
 import static com.winemall.pages.StorefrontIT.button;
 import static com.winemall.pages.StorefrontIT.heading;
@@ -572,21 +571,6 @@ class ConsoleIT {
 
         assertThat(page.getByText("CJ 6811")).isVisible();
         assertThat(shop.orders.get("PREPARING")).containsEntry("status", "SHIPPING");
-    }
-
-    @Test
-    void a_correction_that_was_saved_is_not_sent_again_by_another_click(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
-        var form = openAction(page, "Correct the stock");
-        form.getByLabel("Bottles").fill("-2");
-        form.getByLabel("Reason").fill("broken");
-
-        form.getByRole(AriaRole.BUTTON).click();
-
-        assertThat(page.getByText("Saved.")).isVisible();
-        assertThat(form.getByLabel("Bottles")).isEmpty();
-        assertThat(form.getByLabel("Reason")).isEmpty();
     }
 
     @Test

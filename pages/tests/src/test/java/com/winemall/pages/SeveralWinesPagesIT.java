@@ -41,7 +41,7 @@ class SeveralWinesPagesIT {
     }
 
     @BeforeEach
-    void logInOnAPhone(Page page) {
+    void log_in_on_a_phone(Page page) {
         logIn(page, address);
         page.setViewportSize(360, 740);
     }
