@@ -80,8 +80,10 @@ class HeadersIT {
         var metrics =
                 await().until(
                                 () -> Client.of(server.port()).get("/actuator/prometheus").body(),
-                                it -> it.contains("status=\"404\",uri=\"none\"")
-                                        && it.contains("status=\"200\",uri=\"/api/products/**"));
+                                it ->
+                                        it.contains("status=\"404\",uri=\"none\"")
+                                                && it.contains(
+                                                        "status=\"200\",uri=\"/api/products/**"));
 
         assertThat(metrics)
                 .containsPattern(

@@ -165,11 +165,12 @@ class OutageIT {
     /// Lets requests time out until the gateway also refuses one that the service would answer. A
     /// fixed number of requests would not do, because a breaker stays open for only half a second.
     private void hangUntilRefused(String path) {
-        await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> {
-            var hanging = Client.of(port).getAsCustomer(path, FakeService.DELAY, "60000");
-            assertThat(hanging.status()).isEqualTo(503);
-            assertThat(status(path)).isEqualTo(503);
-        });
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> {
+                    var hanging = Client.of(port).getAsCustomer(path, FakeService.DELAY, "60000");
+                    assertThat(hanging.status()).isEqualTo(503);
+                    assertThat(status(path)).isEqualTo(503);
+                });
     }
 
     private int status(String path) {

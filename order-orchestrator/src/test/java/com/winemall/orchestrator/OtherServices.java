@@ -194,7 +194,8 @@ public final class OtherServices implements AutoCloseable {
 
     public OrderPaid paid(OrderPlaced order) {
         var purchase =
-                new Purchase(pricedLines(), 5_000, null, null, null, false, null, null, null, 7, null);
+                new Purchase(
+                        pricedLines(), 5_000, null, null, null, false, null, null, null, 7, null);
         return new OrderPaid(
                 order.orderId(), 4, order.customerId(), 2, 55_000, clock.instant(), purchase);
     }

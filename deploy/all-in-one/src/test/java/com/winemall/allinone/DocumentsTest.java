@@ -193,7 +193,8 @@ class DocumentsTest {
                     .filter(entry -> !NOT_SOURCES.matcher(entry.getFileName().toString()).matches())
                     .toList()
                     .stream()
-                    .flatMap(entry -> Files.isDirectory(entry) ? sourcesIn(entry) : Stream.of(entry));
+                    .flatMap(entry ->
+                            Files.isDirectory(entry) ? sourcesIn(entry) : Stream.of(entry));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

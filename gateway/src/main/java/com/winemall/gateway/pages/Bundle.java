@@ -28,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// the module `pages`. Each is one document that loads everything else.
 final class Bundle {
 
-    /// Where the browser finds the assets. The names of scripts and styles contain a hash of
-    /// their content.
+    /// Where the browser finds the assets. The names of scripts and styles contain a hash of their
+    /// content.
     static final String ASSETS = "/assets/";
 
     static final String STOREFRONT = "storefront";

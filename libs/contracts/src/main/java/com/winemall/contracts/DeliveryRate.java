@@ -3,7 +3,6 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga

@@ -655,7 +655,10 @@ final class Samples {
         add(Topics.PRODUCT_COMMANDS, new ReleaseStock(UNDO_CHECK_STOCK, ORDER, LINES));
         add(Topics.PRODUCT_COMMANDS, new ReduceStock(REDUCE_STOCK, ORDER, 6, LEFT));
         add(Topics.PRODUCT_COMMANDS, new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, WRITTEN_OFF));
-        add(Topics.PRODUCT_COMMANDS, "bare", new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, null));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "bare",
+                new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, null));
         var item = new SaleId(UUID.fromString("01950000-0000-7000-8000-0000000000e2"));
         add(
                 Topics.PRODUCT_COMMANDS,

@@ -212,8 +212,7 @@ class AdmissionServiceIT {
                 .isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(service.status(pool, waiting.get(1)))
                 .isInstanceOf(AdmissionResult.Admitted.class);
-        assertThat(service.status(pool, waiting.get(2)))
-                .isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, waiting.get(2))).isEqualTo(waitingAt(1, true));
         var served = (AdmissionResult.Admitted) service.status(pool, waiting.getFirst());
         assertThat(served.admission().number()).isEqualTo(4);
         assertThat(served.admission().fromQueue()).isTrue();
@@ -519,8 +518,7 @@ class AdmissionServiceIT {
 
         assertThat(service.leave(pool, waiting.getFirst())).isEqualTo(LeaveResult.LEFT);
 
-        assertThat(service.status(pool, waiting.getLast()))
-                .isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, waiting.getLast())).isEqualTo(waitingAt(1, true));
         assertThat(count("left", pool)).isEqualTo(1);
         assertNoDrift(pool);
     }
@@ -532,10 +530,8 @@ class AdmissionServiceIT {
         var firsts = admissions(enter(pool, people(2)));
         var greedy = UUID.randomUUID();
         var modest = UUID.randomUUID();
-        assertThat(decide(service, pool, arrival(greedy, null, 2)))
-                .isEqualTo(waitingAt(1, false));
-        assertThat(decide(service, pool, arrival(modest)))
-                .isEqualTo(waitingAt(2, false));
+        assertThat(decide(service, pool, arrival(greedy, null, 2))).isEqualTo(waitingAt(1, false));
+        assertThat(decide(service, pool, arrival(modest))).isEqualTo(waitingAt(2, false));
 
         sell(firsts.get(0));
         awaitSold(pool, 1);
@@ -592,10 +588,7 @@ class AdmissionServiceIT {
     }
 
     private AdmissionResult enter(UUID pool, int quantity, Wave wave) {
-        return decide(
-                service,
-                pool,
-                arrival(UUID.randomUUID(), null, quantity, null, wave));
+        return decide(service, pool, arrival(UUID.randomUUID(), null, quantity, null, wave));
     }
 
     @Test
@@ -663,8 +656,7 @@ class AdmissionServiceIT {
             assertThat(service.status(pool, told.get(i)))
                     .isInstanceOf(AdmissionResult.Admitted.class);
         }
-        assertThat(service.status(pool, told.get(651)))
-                .isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, told.get(651))).isEqualTo(waitingAt(1, true));
         assertNoDrift(pool);
     }
 
@@ -722,8 +714,7 @@ class AdmissionServiceIT {
             assertThat(told.admission().arrivedAt()).isEqualTo(opening);
             assertThat(told.admission().fromQueue()).isFalse();
         }
-        assertThat(decide(service, pool, arrival(inOrder.get(5))))
-                .isEqualTo(waitingAt(1, false));
+        assertThat(decide(service, pool, arrival(inOrder.get(5)))).isEqualTo(waitingAt(1, false));
         assertThat(decide(service, pool, arrival(inOrder.getFirst())))
                 .isInstanceOf(AdmissionResult.AlreadyIn.class);
         awaitWares(pool, 5);

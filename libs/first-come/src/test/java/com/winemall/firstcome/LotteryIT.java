@@ -302,9 +302,7 @@ class LotteryIT {
     }
 
     private List<UUID> winners() {
-        return stored.admitted(pool, 0, Integer.MAX_VALUE).stream()
-                .map(Admission::person)
-                .toList();
+        return stored.admitted(pool, 0, Integer.MAX_VALUE).stream().map(Admission::person).toList();
     }
 
     private String key(String part) {

@@ -31,8 +31,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The test of mails in the checklist that opens the shop. A test mail is stored, sent and
-/// retried like any other mail, so it tests what customers will depend on.
+/// The test of mails in the checklist that opens the shop. A test mail is stored, sent and retried
+/// like any other mail, so it tests what customers will depend on.
 @Tag(name = "Opening")
 @RestController
 @RequestMapping("/api/opening/mail")

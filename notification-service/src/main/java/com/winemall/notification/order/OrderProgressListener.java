@@ -73,7 +73,8 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     protected void handle(List<OrderEvent> events) {
         settle(events);
         var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
-        notReady.forEach(it -> reminders.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
+        notReady.forEach(
+                it -> reminders.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
         mails.write(
                 Stream.concat(
                                 events.stream()
@@ -115,7 +116,8 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                         it -> it,
                                         (a, b) -> a.version() > b.version() ? a : b));
         reminders.withdrawRequestsToPay(latest.keySet());
-        latest.forEach((order, choice) -> reminders.deleteReminder(order.toString(), choice.version()));
+        latest.forEach(
+                (order, choice) -> reminders.deleteReminder(order.toString(), choice.version()));
         mails.write(latest.values().stream().flatMap(this::reminderToPay).toList());
     }
 

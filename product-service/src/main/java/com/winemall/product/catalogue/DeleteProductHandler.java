@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Deletes a product that was entered by mistake, with its stock and ledger. A command
-/// that is waiting for the stock's lock at that moment gets the reply for an unknown product.
+/// Deletes a product that was entered by mistake, with its stock and ledger. A command that is
+/// waiting for the stock's lock at that moment gets the reply for an unknown product.
 @Component
 @Transactional
 public class DeleteProductHandler {

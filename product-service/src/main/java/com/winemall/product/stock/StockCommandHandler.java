@@ -55,8 +55,7 @@ public class StockCommandHandler {
             var answer =
                     switch (command) {
                         case StockCommand ofOrder -> StockReplies.outgoing(batch.handle(ofOrder));
-                        case AllotmentCommand ofSale ->
-                                StockReplies.outgoing(batch.handle(ofSale));
+                        case AllotmentCommand ofSale -> StockReplies.outgoing(batch.handle(ofSale));
                         case ExtendHold extend -> StockReplies.outgoing(batch.handle(extend));
                     };
             log.atInfo()

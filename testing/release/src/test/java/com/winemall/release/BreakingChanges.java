@@ -198,7 +198,9 @@ final class BreakingChanges {
     }
 
     private static JsonNode resolve(JsonNode node, JsonNode document) {
-        return node.has("$ref") ? document.requiredAt(node.get("$ref").asText().substring(1)) : node;
+        return node.has("$ref")
+                ? document.requiredAt(node.get("$ref").asText().substring(1))
+                : node;
     }
 
     private boolean stillExists(String where, JsonNode node) {

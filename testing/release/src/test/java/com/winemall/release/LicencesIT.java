@@ -97,15 +97,17 @@ class LicencesIT {
         var served = read(BUNDLE.resolve("assets/licenses.txt"));
 
         assertThat(librariesOfPages()).isNotEmpty();
-        librariesOfPages().forEach((name, licence) -> {
-            assertThat(licenceOf(List.of(licence))).as(name).isNotEqualTo(NOT_ALLOWED);
-            var texts =
-                    Stream.of("pages/vendor/", "pages/target/web/node_modules/")
-                            .flatMap(directory -> Project.files(ROOT.resolve(directory + name)))
-                            .filter(file -> nameOf(file).startsWith("LICENSE"))
-                            .min((a, b) -> a.getNameCount() - b.getNameCount());
-            assertThat(served).as(name).contains(read(texts.orElseThrow()).strip());
-        });
+        librariesOfPages()
+                .forEach((name, licence) -> {
+                    assertThat(licenceOf(List.of(licence))).as(name).isNotEqualTo(NOT_ALLOWED);
+                    var texts =
+                            Stream.of("pages/vendor/", "pages/target/web/node_modules/")
+                                    .flatMap(directory ->
+                                            Project.files(ROOT.resolve(directory + name)))
+                                    .filter(file -> nameOf(file).startsWith("LICENSE"))
+                                    .min((a, b) -> a.getNameCount() - b.getNameCount());
+                    assertThat(served).as(name).contains(read(texts.orElseThrow()).strip());
+                });
     }
 
     @Test
@@ -135,7 +137,8 @@ class LicencesIT {
         text.append("| npm package | Licence |\n|---|---|\n");
         librariesOfPages()
                 .forEach((name, licence) -> text.append("| %s | %s |\n".formatted(name, licence)));
-        text.append("\n## Libraries in the jars\n\n| Group | Licence | Artifacts |\n|---|---|---|\n");
+        text.append(
+                "\n## Libraries in the jars\n\n| Group | Licence | Artifacts |\n|---|---|---|\n");
         Map<String, Set<String>> artifacts =
                 libraries.stream()
                         .collect(
@@ -198,7 +201,8 @@ class LicencesIT {
 
     private static boolean hasLicenceText(Path jar) throws IOException {
         try (var zip = new ZipFile(jar.toFile())) {
-            return zip.stream().anyMatch(it -> it.getName().matches("(.*/)?LICENSE(\\.txt|\\.md)?"));
+            return zip.stream()
+                    .anyMatch(it -> it.getName().matches("(.*/)?LICENSE(\\.txt|\\.md)?"));
         }
     }
 

@@ -156,8 +156,8 @@ final class SimulatedStock implements SimulatedService {
     }
 
     Following endEvent() {
-        return transaction(
-                (batch, _) -> batch.handle(new ReturnAllotment(new CommandId("return"), EVENT, null, null)));
+        return transaction((batch, _) ->
+                batch.handle(new ReturnAllotment(new CommandId("return"), EVENT, null, null)));
     }
 
     private Following transaction(BiConsumer<StockBatch, Following> work) {

@@ -14,8 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/operations.md` says. Only the host
-/// and the paths differ, it listens on the loopback interface, and HAProxy takes fewer connections.
+/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/operations.md` says. Only the
+/// host and the paths differ, it listens on the loopback interface, and HAProxy takes fewer
+/// connections.
 final class ReverseProxy implements AutoCloseable {
 
     private static final URI SHOP = URI.create(OpenMall.SHOP_URL);

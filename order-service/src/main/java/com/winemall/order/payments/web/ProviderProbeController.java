@@ -13,8 +13,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The test of payments in the checklist that opens the shop. It reads the last minute of
-/// the provider's ledger, because every provider has one and reading it changes nothing.
+/// The test of payments in the checklist that opens the shop. It reads the last minute of the
+/// provider's ledger, because every provider has one and reading it changes nothing.
 @Tag(name = "Opening")
 @RestController
 class ProviderProbeController {

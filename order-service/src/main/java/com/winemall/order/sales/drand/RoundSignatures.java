@@ -26,7 +26,8 @@ final class RoundSignatures {
         if (bytes.length != SIGNATURE_BYTES || !isSigned(round, bytes)) {
             throw new IllegalArgumentException("The signature is not the one of this round");
         }
-        return new Beacon.Value(round.round(), HEX.formatHex(Sha256.of(bytes)), HEX.formatHex(bytes));
+        return new Beacon.Value(
+                round.round(), HEX.formatHex(Sha256.of(bytes)), HEX.formatHex(bytes));
     }
 
     private static boolean isSigned(Beacon.Round round, byte[] signature) {

@@ -6,9 +6,9 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 
-/// What a customer can ask of one sale. A release answers through its pool, an allocation
-/// through its list, and a ballot through its entries. All methods throw a [ProblemException] if
-/// the request is refused.
+/// What a customer can ask of one sale. A release answers through its pool, an allocation through
+/// its list, and a ballot through its entries. All methods throw a [ProblemException] if the
+/// request is refused.
 interface CustomerRequests {
 
     EntryView entryOf(Sale sale, Caller caller);

@@ -167,7 +167,9 @@ class SaleController {
                                         offer.first().kind(),
                                         body.applyTo(offer, productId, beacon),
                                         clock.instant()),
-                        plan -> known.requireValid(known.item(id, null).leftover(), plan, "leftover."),
+                        plan ->
+                                known.requireValid(
+                                        known.item(id, null).leftover(), plan, "leftover."),
                         caller.name()));
     }
 

@@ -177,5 +177,6 @@ class WishController {
     }
 
     /// Units that a customer wishes for, or that staff grant.
-    record NewWish(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity) implements StrictBody {}
+    record NewWish(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
+            implements StrictBody {}
 }
