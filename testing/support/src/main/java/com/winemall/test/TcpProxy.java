@@ -30,6 +30,7 @@ public final class TcpProxy implements AutoCloseable {
     private TcpProxy(InetSocketAddress server) {
         this.route = new Route(server, new AtomicBoolean());
         this.entrance = listen(0);
+        this.acceptor = acceptOn(entrance);
     }
 
     /// A proxy for the server with this port on localhost.
@@ -84,6 +85,7 @@ public final class TcpProxy implements AutoCloseable {
 
     public void open() {
         entrance = listen(entrance.getLocalPort());
+        acceptor = acceptOn(entrance);
     }
 
     @Override
@@ -91,12 +93,15 @@ public final class TcpProxy implements AutoCloseable {
         shut();
     }
 
-    private ServerSocket listen(int port) {
+    private Thread acceptOn(ServerSocket listening) {
+        return Thread.ofVirtual().start(() -> accept(listening));
+    }
+
+    private static ServerSocket listen(int port) {
         try {
             var listening = new ServerSocket();
             listening.setReuseAddress(true);
             listening.bind(local(port));
-            acceptor = Thread.ofVirtual().start(() -> accept(listening));
             return listening;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
