@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /// @param from the sender's address, see `FromAddress`; the provider has to accept it
-/// @param staffLanguage of mails to staff; if it is absent, the shop's country decides
+/// @param staffLanguage of mails to staff; the shop's main language if it is absent
 /// @param reminderLead how long before the payment deadline a reminder is sent; there is none if
 ///   less than twice this is left when the order is accepted
 /// @param pickupReminderLead how long before the pick-up deadline a reminder is sent
