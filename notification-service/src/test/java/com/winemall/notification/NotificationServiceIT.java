@@ -187,6 +187,25 @@ class NotificationServiceIT {
         return OtherVersions.send(topic, "notification-service." + consumer, (_, _) -> {});
     }
 
+    /// Two instances of order-service can send the events of one order in the wrong order.
+    @Test
+    void a_payment_is_confirmed_even_if_the_hand_over_was_reported_first() {
+        USERS.send(registered("Jane", "en"));
+        ORDERS.send(new OrderEvent.OrderCollected(order, 7, customer, DUE));
+        awaitMail();
+
+        ORDERS.send(
+                new OrderEvent.OrderPaid(order, 5, customer, 1, 1_000, DUE, purchase(1, 1_000)));
+
+        await().until(() -> SES.mailsTo(address).size() == 2);
+        assertThat(
+                        jdbc.sql("select kind from mail where cause = :order")
+                                .param("order", order.toString())
+                                .query(String.class)
+                                .list())
+                .containsExactlyInAnyOrder("ORDER_COLLECTED", "ORDER_PAID");
+    }
+
     @Test
     void a_korean_customer_gets_a_mail_about_an_accepted_order() {
         USERS.send(registered("김하늘", "ko"));

@@ -104,5 +104,7 @@ public record Mail(
     /// The version of the cause that a service reported. Messages may arrive out of order: a mail
     /// is left out if the same service has reported a newer version already. Versions of two
     /// services are not comparable.
+    ///
+    /// The confirmation of a payment is never left out, because it has the terms of the contract.
     public record Source(String service, long version) {}
 }

@@ -100,11 +100,12 @@ public class Mails {
                                     and created_at > now() - interval '1 hour'
                                   order by created_at desc
                                   limit :share) as newest) as recent
-                        where not exists (select 1
-                                          from mail newer
-                                          where newer.cause = wanted.cause
-                                            and newer.told_by = wanted.told_by
-                                            and newer.told_version > wanted.told_version)
+                        where (wanted.kind = 'ORDER_PAID'
+                               or not exists (select 1
+                                              from mail newer
+                                              where newer.cause = wanted.cause
+                                                and newer.told_by = wanted.told_by
+                                                and newer.told_version > wanted.told_version))
                           and (wanted.address is null or wanted.language is not null
                                or not exists (select 1 from mail told
                                               where told.cause = wanted.cause and told.kind = wanted.kind))
