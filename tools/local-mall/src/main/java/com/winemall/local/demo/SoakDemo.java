@@ -34,7 +34,7 @@ public final class SoakDemo extends Demo {
     public static final int ROUNDS_MIN = 1 + 2 * ROUNDS_COMPARED;
 
     private static final int CUSTOMERS = 300;
-    private static final int BOTTLES = 100;
+    private static final int BOTTLES = 60;
     private static final Duration BETWEEN_CUSTOMERS = Duration.ofMillis(550);
 
     /// Pools and caches vary by this much without a leak.
@@ -45,7 +45,7 @@ public final class SoakDemo extends Demo {
                     "/api/orders?scope=all&newestFirst=true",
                     "/api/orders?scope=all&status=PREPARING",
                     "/api/notifications",
-                    "/api/users",
+                    "/api/users?email=" + Addresses.ADMIN_EMAIL,
                     "/api/audit/findings");
 
     /// What a customer does with an order that has its bottles.
