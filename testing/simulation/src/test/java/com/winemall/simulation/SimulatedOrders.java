@@ -304,14 +304,17 @@ final class SimulatedOrders implements SimulatedService {
 
     private void call(Refund refund) {
         var payment = payments.get(refund.orderId());
-        var ofOrder = refundsOf(refund.orderId());
         boolean isInDoubt = orders.get(refund.orderId()).isInDoubt();
         BlockingCalls.run(
                 provider,
                 calls -> {
                     var answer =
                             new RefundSteps(calls, settings.mode(), (_, reported) -> reported)
-                                    .next(refund, payment, ofOrder, isInDoubt);
+                                    .next(
+                                            refund,
+                                            payment,
+                                            () -> calls.once(() -> refundsOf(refund.orderId())),
+                                            isInDoubt);
                     network.act(() ->
                             change(refund.orderId(), it -> it.refunds().answered(refund, answer)));
                 });

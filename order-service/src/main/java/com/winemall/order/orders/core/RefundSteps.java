@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /// Makes the calls to the provider for a refund; [RefundRules#answered] applies their answer. The
 /// payment is looked up first, and the refund is requested only if the provider does not have it
@@ -28,19 +29,24 @@ public record RefundSteps(
     static final String MAY_BE_PAID =
             "the provider has made a refund that the shop has no record of: if that is this one, record it as paid, and otherwise try again";
 
-    /// @param ofOrder all refunds of the order
+    /// @param ofOrder reads all refunds of the order as they are now
     /// @param isInDoubt whether the order is in doubt, in which case no new refund is requested
     public RefundAnswer next(
-            Refund refund, Payment payment, Collection<Refund> ofOrder, boolean isInDoubt) {
+            Refund refund,
+            Payment payment,
+            Supplier<Collection<Refund>> ofOrder,
+            boolean isInDoubt) {
         if (payment.isFromTrialBefore(mode)) {
             return new Refunded();
         }
+        var before = ofOrder.get();
         return switch (provider.find(payment.charge())) {
             case Intent intent -> {
                 var disputed = disputes.apply(refund.orderId(), intent.disputes());
                 var charge = payment.charge().withReference(intent.reference());
                 yield refund.answerIn(intent, disputed)
-                        .or(() -> whyNotNow(refund, intent, ofOrder, isInDoubt))
+                        .or(() -> unexplainedMoney(refund, intent, before, ofOrder))
+                        .or(() -> isInDoubt ? Optional.of(new InDoubt()) : Optional.empty())
                         .orElseGet(() -> provider.refund(charge, refund.request(intent)));
             }
             // The shop has changed its keys or its provider since the order was paid.
@@ -52,11 +58,22 @@ public record RefundSteps(
         };
     }
 
-    private static Optional<RefundAnswer> whyNotNow(
-            Refund refund, Intent intent, Collection<Refund> ofOrder, boolean isInDoubt) {
-        if (refund.mayBePaidAlready(intent, ofOrder)) {
-            return Optional.of(new RefundFailed(MAY_BE_PAID));
+    /// The provider's record can show a refund that was requested while the record was being read.
+    /// That is no reason to alarm staff, so the step is repeated.
+    ///
+    /// @param before the order's refunds before the provider was asked
+    /// @return empty if the shop's refunds explain all that the provider has refunded
+    private static Optional<RefundAnswer> unexplainedMoney(
+            Refund refund,
+            Intent intent,
+            Collection<Refund> before,
+            Supplier<Collection<Refund>> now) {
+        if (!refund.mayBePaidAlready(intent, before)) {
+            return Optional.empty();
         }
-        return isInDoubt ? Optional.of(new InDoubt()) : Optional.empty();
+        return Optional.of(
+                refund.mayBePaidAlready(intent, now.get())
+                        ? new RefundFailed(MAY_BE_PAID)
+                        : new Unknown("another refund of the order was made at the same time"));
     }
 }

@@ -88,7 +88,7 @@ class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBa
                         .next(
                                 refund,
                                 payments.find(order.id()).orElseThrow(),
-                                refunds.of(Set.of(order.id())),
+                                () -> refunds.of(Set.of(order.id())),
                                 order.isInDoubt());
         change(refund, rules -> rules.answered(refund, answer));
     }

@@ -1,5 +1,7 @@
 package com.winemall.order.orders.core;
 
+import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
+import static com.winemall.order.orders.core.StoredOrder.BAROLO;
 import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.NOON;
@@ -20,6 +22,7 @@ import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Released;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.payments.RememberingProvider;
 import java.util.List;
 import java.util.Optional;
@@ -100,9 +103,9 @@ class PaymentStepsTest {
     void a_refund_that_the_provider_has_is_not_asked_for_again() {
         var refund = refundOfCancelledOrder();
 
-        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+        assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
                 .isEqualTo(new Refunded());
-        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+        assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
                 .isEqualTo(new Refunded());
 
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/refund/rest");
@@ -114,9 +117,9 @@ class PaymentStepsTest {
         var confirmed = refund.after(new Refunded(), StoredOrder.PAYMENTS, NOON);
         provider.forget(ID);
 
-        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+        assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
                 .isInstanceOf(RefundFailed.class);
-        assertThat(refundSteps().next(confirmed, it.payment, List.of(confirmed), false))
+        assertThat(refundSteps().next(confirmed, it.payment, () -> List.of(confirmed), false))
                 .isEqualTo(new Refunded());
     }
 
@@ -154,7 +157,7 @@ class PaymentStepsTest {
         it.mode = new PaymentMode("KRW", true);
         var refund = refundOfCancelledOrder();
 
-        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+        assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
                 .isEqualTo(new Refunded());
         assertThat(provider.callsAbout(ID)).isEmpty();
     }
@@ -164,9 +167,41 @@ class PaymentStepsTest {
         var refund = refundOfCancelledOrder();
         provider.refundByHand(ID);
 
-        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+        assertThat(refundSteps().next(refund, it.payment, () -> List.of(refund), false))
                 .isEqualTo(new Refunded());
         assertThat(provider.callsAbout(ID)).isEmpty();
+    }
+
+    @Test
+    void a_partial_refund_fails_if_the_provider_has_one_that_the_shop_lacks() {
+        var waiting = firstOfTwoRefundsWhoseSecondIsPaid();
+
+        assertThat(refundSteps().next(waiting, it.payment, () -> List.of(waiting), false))
+                .isEqualTo(new RefundFailed(RefundSteps.MAY_BE_PAID));
+        assertThat(provider.callsAbout(ID)).hasSize(1);
+    }
+
+    @Test
+    void a_partial_refund_is_repeated_if_another_one_was_made_during_its_lookup() {
+        var waiting = firstOfTwoRefundsWhoseSecondIsPaid();
+        var readings = List.of(List.of(waiting), it.refunds.values()).iterator();
+
+        assertThat(refundSteps().next(waiting, it.payment, readings::next, false))
+                .isInstanceOf(Unknown.class);
+        assertThat(provider.callsAbout(ID)).hasSize(1);
+        assertThat(refundSteps().next(waiting, it.payment, it.refunds::values, false))
+                .isEqualTo(new Refunded());
+        assertThat(provider.callsAbout(ID)).hasSize(2);
+    }
+
+    private Refund firstOfTwoRefundsWhoseSecondIsPaid() {
+        provider.chargeLate(ID, TOTAL);
+        it.paid().refund(BAROLO, 1, true);
+        it.refund(ALMAVIVA, 1, true);
+        var refunds = List.copyOf(it.refunds.values());
+        assertThat(refundSteps().next(refunds.getLast(), it.payment, () -> refunds, false))
+                .isEqualTo(new Refunded());
+        return refunds.getFirst();
     }
 
     private Refund refundOfCancelledOrder() {
