@@ -103,6 +103,21 @@ class DirectPaymentIT {
     }
 
     @Test
+    void a_refund_of_money_that_staff_have_taken_is_answered_as_due() {
+        var order = shop.accepted();
+        var body = handOver(chosen(order, "AT_PICKUP", shop.customer).text("pickupCode"));
+        var collection = inBackground(() -> staff.post(order, "collection", body));
+        shop.saga.await(order, PaymentAuthorized.class);
+        shop.saga.commitStock(order);
+        collection.join().expect(200);
+
+        var refund = shop.admin.post(order, "refunds", Shop.refundOf(1_000)).expect(201);
+
+        assertThat(refund.text("status")).isEqualTo("PENDING");
+        assertThat(refund.text("state")).isEqualTo("DUE");
+    }
+
+    @Test
     void staff_keep_the_bottles_while_the_saga_is_silent_and_refund_if_they_are_lost() {
         var order = shop.accepted();
         var body = handOver(chosen(order, "AT_PICKUP", shop.customer).text("pickupCode"));

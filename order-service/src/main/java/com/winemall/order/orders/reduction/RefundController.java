@@ -9,6 +9,7 @@ import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
+import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.idempotency.Idempotency;
@@ -90,10 +91,10 @@ class RefundController {
         if (body.forProductId() != null && Boolean.TRUE.equals(body.forDelivery())) {
             throw ProblemException.invalid("forDelivery", "must be absent with forProductId");
         }
-        return idempotency.once(caller, request, body, () -> refund(id, body));
+        return idempotency.once(caller, request, body, () -> refund(caller, id, body));
     }
 
-    private ResponseEntity<?> refund(UUID id, NewRefund body) {
+    private ResponseEntity<?> refund(Caller caller, UUID id, NewRefund body) {
         var wanted =
                 new ReduceOrder(
                         RequestedLine.toOrderLines(body.lines()),
@@ -108,7 +109,7 @@ class RefundController {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(_, var reduction) ->
                     ResponseEntity.created(URI.create("/api/orders/" + id + "/refunds"))
-                            .body(RefundView.requested(reduction));
+                            .body(viewOf(new OrderId(id), reduction, caller));
             case Outcome.NotPossible(var order, var detail) ->
                     throw OrderProblem.refused(NOT_REFUNDABLE, detail, order);
             case Outcome.TooMuch(var detail) ->
@@ -117,6 +118,14 @@ class RefundController {
             case Outcome.Settled(var order) ->
                     throw new IllegalStateException(order.id() + " was refunded without a refund");
         };
+    }
+
+    private RefundView viewOf(OrderId order, Reduction reduction, Caller caller) {
+        return refunds.of(Set.of(order)).stream()
+                .filter(refund -> refund.id().equals(reduction.id().value()))
+                .findAny()
+                .map(refund -> RefundView.of(refund, reduction, caller))
+                .orElseGet(() -> RefundView.withoutMoney(reduction));
     }
 
     /// The refunds of an order, for its customer and for staff.

@@ -31,16 +31,14 @@ public record RefundView(
         Instant requestedAt,
         @Nullable Instant refundedAt) {
 
-    /// Shows a refund that was just requested. If its amount is 0, there is nothing to pay back, so
-    /// it is shown as refunded.
-    static RefundView requested(Reduction reduction) {
-        boolean isFree = reduction.amount() == 0;
+    /// Shows a reduction with the amount 0. There is nothing to pay back, so it counts as refunded.
+    static RefundView withoutMoney(Reduction reduction) {
         return new RefundView(
                 reduction.id().value(),
                 reduction.amount(),
                 deliveryOf(reduction),
-                isFree ? Status.REFUNDED : Status.PENDING,
-                isFree ? RefundState.REFUNDED : RefundState.REQUESTED,
+                Status.REFUNDED,
+                RefundState.REFUNDED,
                 null,
                 reduction.reason(),
                 reduction.message(),
