@@ -22,6 +22,17 @@ final class ServerConnections extends AbstractDriverBasedDataSource {
 
     private static final Logger log = LoggerFactory.getLogger(ServerConnections.class);
 
+    /// A machine that loses its power or its network closes no connection, and PostgreSQL would
+    /// keep the row locks of its transactions for more than two hours. With these settings it gives
+    /// up a client after 30 s of silence. The kernel of a busy client still answers the probes.
+    private static final String DETECT_VANISHED_CLIENT =
+            """
+            set tcp_keepalives_idle = '10s';
+            set tcp_keepalives_interval = '5s';
+            set tcp_keepalives_count = 4;
+            set tcp_user_timeout = '30s'
+            """;
+
     private final HikariConfig pool;
 
     /// A server is known by the microsecond at which it started. Its address and its system
@@ -101,6 +112,7 @@ final class ServerConnections extends AbstractDriverBasedDataSource {
             var server = Rows.instant(row, "started");
             sockets.forEach(socket -> servers.put(socket, server));
             lastServer = server;
+            statement.execute(DETECT_VANISHED_CLIENT);
             return new Opened(connection, server);
         } catch (SQLException e) {
             connection.close();

@@ -71,6 +71,21 @@ class FailoverWatcherIT {
         assertThat(sale.get()).isOne();
     }
 
+    /// A client cannot vanish on the loopback interface, so this asks the server what its kernel
+    /// was told about the socket.
+    @Test
+    void the_server_gives_up_a_client_that_is_silent_for_30_seconds() {
+        var settings =
+                jdbc.sql("select name || '=' || setting from pg_settings where name like 'tcp%'");
+
+        assertThat(settings.query(String.class).list())
+                .containsExactlyInAnyOrder(
+                        "tcp_keepalives_idle=10",
+                        "tcp_keepalives_interval=5",
+                        "tcp_keepalives_count=4",
+                        "tcp_user_timeout=30000");
+    }
+
     /// The old primary has lost its replica, so it answers the watcher but finishes no commit.
     @Test
     void only_the_connections_to_a_replaced_primary_end_even_if_it_still_answers()
