@@ -43,6 +43,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -91,6 +92,18 @@ class TellingCustomersIT {
         properties.add("winemall.mail.unsubscribe.secret", () -> TestSettings.SECRET);
         properties.add("winemall.services.order-service.address", SHOP::url);
         properties.add("winemall.services.product-service.address", SHOP::url);
+    }
+
+    /// The tests run these timers themselves. A scheduled run could read a release before a test
+    /// changes it, and act on it afterwards.
+    @BeforeEach
+    void cancel_the_scheduled_runs(
+            @Autowired ScheduledAnnotationBeanPostProcessor schedules,
+            @Autowired CorrectionTimer corrections,
+            @Autowired RushGauges gauges) {
+        schedules.postProcessBeforeDestruction(timer, "reminderTimer");
+        schedules.postProcessBeforeDestruction(corrections, "correctionTimer");
+        schedules.postProcessBeforeDestruction(gauges, "rushGauges");
     }
 
     @BeforeEach
@@ -270,6 +283,31 @@ class TellingCustomersIT {
 
         assertThat(mail(told, 4).subject()).endsWith("called off: Barolo");
         assertThat(kindsTo(newcomer)).isEmpty();
+    }
+
+    @Test
+    void a_lookup_that_another_instance_has_overtaken_does_not_move_the_sale_back(
+            @Autowired CorrectionTimer corrections) {
+        var told = members(1, true).getFirst();
+        var path = draft();
+        call(PUT, path + "/sending", ADMIN, "{}", 200);
+        awaitEnd(path, "SENT");
+        SHOP.duringLookup.put(
+                release,
+                () -> {
+                    opensIn(Duration.ofDays(2));
+                    corrections.run();
+                });
+
+        corrections.run();
+
+        assertThat(
+                        jdbc.sql("select moves from announced_sale where id = ?")
+                                .param(release.value())
+                                .query(Integer.class)
+                                .single())
+                .isOne();
+        assertThat(mail(told, 2).subject()).endsWith("New time: Barolo");
     }
 
     @Test

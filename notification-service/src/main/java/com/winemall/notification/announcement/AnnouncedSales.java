@@ -37,9 +37,11 @@ class AnnouncedSales {
                 .update();
     }
 
-    List<SaleId> all() {
-        return jdbc.sql("select id from announced_sale")
-                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+    List<Listed> all() {
+        return jdbc.sql("select id, moves from announced_sale")
+                .query((row, _) ->
+                        new Listed(
+                                new SaleId(row.getObject("id", UUID.class)), row.getInt("moves")))
                 .list();
     }
 
@@ -98,6 +100,9 @@ class AnnouncedSales {
                                 JSON.readValue(row.getString("sale"), AnnouncedSale.class)))
                 .list();
     }
+
+    /// @param moves how often the times of the sale had changed when it was listed
+    record Listed(SaleId id, int moves) {}
 
     /// @param content has the sale as it was last seen
     /// @param moves how often the times of the sale have changed

@@ -1,7 +1,7 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncedSales.Followed;
+import com.winemall.notification.announcement.AnnouncedSales.Listed;
 import com.winemall.notification.announcement.AnnouncedSales.Told;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.NoticeMail;
@@ -65,11 +65,14 @@ public class CorrectionTimer {
         }
     }
 
-    private void check(SaleId id) {
-        var correction = lookups.sale(id).filter(it -> !it.over()).flatMap(this::correction);
+    /// If another instance has recorded a move since the sale was listed, this lookup may be older
+    /// than that one. It is then dropped, and the next run looks again.
+    private void check(Listed sale) {
+        var correction = lookups.sale(sale.id()).filter(it -> !it.over()).flatMap(this::correction);
         transaction.executeWithoutResult(_ ->
                 announced
-                        .lock(id)
+                        .lock(sale.id())
+                        .filter(before -> before.moves() == sale.moves())
                         .ifPresent(before ->
                                 correction.ifPresentOrElse(
                                         it -> correct(before, it), () -> end(before))));

@@ -13,8 +13,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,6 +25,10 @@ public final class LookupServer {
 
     public final Map<SaleId, SaleLookup> sales = new ConcurrentHashMap<>();
     public final Map<ProductId, WineLookup> wines = new ConcurrentHashMap<>();
+
+    /// Each runs once, after its sale has been read and before the answer is sent.
+    public final Map<SaleId, Runnable> duringLookup = new ConcurrentHashMap<>();
+
     public volatile boolean isDown;
 
     private final HttpServer server;
@@ -43,9 +49,10 @@ public final class LookupServer {
                                 sales.values().stream()
                                         .filter(sale -> sale.release() && !sale.over())
                                         .toList()));
-        server.createContext("/lookups/sales/", it -> answer(it, sales.get(new SaleId(idIn(it)))));
+        server.createContext("/lookups/sales/", this::answerSale);
         server.createContext(
                 "/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
 
@@ -56,6 +63,13 @@ public final class LookupServer {
     private static UUID idIn(HttpExchange exchange) {
         var path = exchange.getRequestURI().getPath();
         return UUID.fromString(path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    private void answerSale(HttpExchange exchange) throws IOException {
+        var id = new SaleId(idIn(exchange));
+        var sale = sales.get(id);
+        Optional.ofNullable(duringLookup.remove(id)).ifPresent(Runnable::run);
+        answer(exchange, sale);
     }
 
     private void answer(HttpExchange exchange, @Nullable Object found) throws IOException {
