@@ -109,6 +109,11 @@ public enum MailKind {
                     BALLOT_LOST,
                     CONSENT_RENEWAL);
 
+    /// The kinds that are written even if a later event about their cause was reported first,
+    /// because no later mail takes their place. The confirmation of a payment has the terms of the
+    /// contract.
+    public static final Set<MailKind> NEVER_OUTDATED = Set.of(ORDER_PAID);
+
     private final Class<? extends MailContent> contentType;
 
     MailKind(Class<? extends MailContent> contentType) {

@@ -105,6 +105,6 @@ public record Mail(
     /// is left out if the same service has reported a newer version already. Versions of two
     /// services are not comparable.
     ///
-    /// The confirmation of a payment is never left out, because it has the terms of the contract.
+    /// The kinds in [MailKind#NEVER_OUTDATED] are never left out.
     public record Source(String service, long version) {}
 }

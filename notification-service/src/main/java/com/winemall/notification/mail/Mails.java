@@ -100,7 +100,7 @@ public class Mails {
                                     and created_at > now() - interval '1 hour'
                                   order by created_at desc
                                   limit :share) as newest) as recent
-                        where (wanted.kind = 'ORDER_PAID'
+                        where (wanted.kind = any(:neverOutdated::text[])
                                or not exists (select 1
                                               from mail newer
                                               where newer.cause = wanted.cause
@@ -128,6 +128,7 @@ public class Mails {
                 .param("dues", ofSchedule(mails, Mail.Schedule::dueAt))
                 .param("expiries", ofSchedule(mails, Mail.Schedule::expiresAt))
                 .param("priorities", texts(mails, mail -> MailPriority.of(mail.kind()).rank))
+                .param("neverOutdated", texts(MailKind.NEVER_OUTDATED, MailKind::name))
                 .param("share", MailPriority.SHARE_PER_HOUR)
                 .param("beyondShare", MailPriority.BEYOND_SHARE.rank)
                 .param("unconfirmed", MailPriority.UNCONFIRMED.rank)
