@@ -9,6 +9,8 @@ fetch("services.json")
       // The validator's badge would be loaded from elsewhere.
       validatorUrl: null,
       presets: [SwaggerUIBundle.presets.apis, SwaggerUIStandalonePreset],
+      // Swagger's logo has an inline style, which the page's Content-Security-Policy forbids.
+      plugins: [{ components: { Logo: () => "HTTP API" } }],
       layout: "StandaloneLayout",
     });
   });

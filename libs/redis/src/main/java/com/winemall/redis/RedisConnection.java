@@ -2,6 +2,7 @@ package com.winemall.redis;
 
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.LettuceFutures;
+import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisFuture;
@@ -86,7 +87,10 @@ record RedisConnection(
                 .timer()
                 .newTimeout(
                         _ -> {
-                            var _ = lettuce.closeAsync();
+                            // The client closes all its connections when the service stops.
+                            if (!((RedisChannelHandler<?, ?>) lettuce).isClosed()) {
+                                var _ = lettuce.closeAsync();
+                            }
                         },
                         lettuce.getTimeout().toNanos(),
                         TimeUnit.NANOSECONDS);
