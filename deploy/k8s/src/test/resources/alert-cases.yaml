@@ -146,11 +146,15 @@ tests:
           - exp_labels: {severity: page, job: winemall/coupon-service}
             exp_annotations: {summary: "Prometheus finds no instance of winemall/coupon-service"}
 
-  - name: "GatewayCircuitBreakerOpen: a breaker opens again and again; that of Redis has an alert of its own"
+  - name: "GatewayCircuitBreakerOpen: a breaker opens again and again; one that gets no calls is ignored, and that of Redis has an alert of its own"
     interval: 10s
     input_series:
       - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="order-service"}', values: 0 0 0 1 0 1 0 1 0 1 0 1 0}
       - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="redis"}', values: 1x12}
+      - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="user-service"}', values: 1x12}
+      - {series: 'resilience4j_circuitbreaker_calls_seconds_count{service="gateway",kind="failed",name="order-service"}', values: 0+5x12}
+      - {series: 'resilience4j_circuitbreaker_calls_seconds_count{service="gateway",kind="failed",name="redis"}', values: 0+5x12}
+      - {series: 'resilience4j_circuitbreaker_calls_seconds_count{service="gateway",kind="failed",name="user-service"}', values: 20x12}
     alert_rule_test:
       - {alertname: GatewayCircuitBreakerOpen, eval_time: 1m}
       - alertname: GatewayCircuitBreakerOpen
