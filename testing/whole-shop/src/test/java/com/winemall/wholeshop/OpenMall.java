@@ -119,8 +119,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
 
     /// The failed checks of the shop's audit.
     List<String> broken() {
-        return client().get("/api/audit", admin).expect(200).list().stream()
-                .filter(check -> !check.get("holds").asBoolean())
+        return client().get("/api/audit", admin).brokenRules().stream()
                 .map(Object::toString)
                 .toList();
     }

@@ -222,8 +222,7 @@ class ComposeIT {
     }
 
     private static List<String> broken() {
-        return mall.get("/api/audit", admin()).expect(200).list().stream()
-                .filter(check -> !check.get("holds").asBoolean())
+        return mall.get("/api/audit", admin()).brokenRules().stream()
                 .map(JsonNode::toString)
                 .toList();
     }

@@ -194,6 +194,13 @@ public final class MallClient {
             throw new UnexpectedAnswer(this);
         }
 
+        /// Reads the answer to `GET /api/audit`, and returns the rules that do not hold.
+        public List<JsonNode> brokenRules() {
+            return expect(200).list().stream()
+                    .filter(rule -> !rule.get("holds").asBoolean())
+                    .toList();
+        }
+
         /// The elements of a JSON array.
         public List<JsonNode> list() {
             return List.copyOf(body.valueStream().toList());

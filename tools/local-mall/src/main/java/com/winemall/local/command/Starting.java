@@ -191,14 +191,11 @@ public final class Starting {
         ///
         /// @throws Failure that lists each part that ended, failed or stood still
         void await(List<Part> parts) {
-            var failures = failures(parts);
+            var failures =
+                    parts.stream().map(this::failure).flatMap(Optional::stream).distinct().toList();
             if (!failures.isEmpty()) {
                 throw new Failure(String.join("\n", failures));
             }
-        }
-
-        private List<String> failures(List<Part> parts) {
-            return parts.stream().map(this::failure).flatMap(Optional::stream).distinct().toList();
         }
 
         private Optional<String> failure(Part part) {

@@ -94,11 +94,12 @@ public final class SoakDemo extends Demo {
             step("Round %d of %d, in which %s is killed.", round, rounds, victim.name());
             admin = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
             play(victim);
+            failures.forEach(
+                    (failure, times) -> out.printf("  %d times so far: %s%n", times, failure));
             await("the audit holds", "broken rules after round " + round, 0, this::brokenRules);
             usages.forEach((part, all) -> all.add(JvmUsage.of(part.process().orElseThrow())));
         }
         step("After %d minutes: %s", Duration.between(began, Instant.now()).toMinutes(), visits);
-        failures.forEach((failure, times) -> out.printf("  %d times: %s%n", times, failure));
         check("visits that went wrong", 0, failures.values().stream().mapToInt(it -> it).sum());
         checkGrowth("live heap in MB", it -> it.liveHeap() >> 20);
         checkGrowth("threads", JvmUsage::threads);
@@ -211,9 +212,7 @@ public final class SoakDemo extends Demo {
     }
 
     private long brokenRules() {
-        return persist(() -> mall.get("/api/audit", admin)).expect(200).list().stream()
-                .filter(rule -> !rule.get("holds").asBoolean())
-                .count();
+        return persist(() -> mall.get("/api/audit", admin)).brokenRules().size();
     }
 
     /// A leak raises the lowest value of several rounds, and a busy moment does not.

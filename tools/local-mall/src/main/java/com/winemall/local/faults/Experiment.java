@@ -131,8 +131,7 @@ final class Experiment {
     private void audit() {
         try {
             var failing =
-                    mall.get("/api/audit", visit().admin()).expect(200).list().stream()
-                            .filter(check -> !check.get("holds").asBoolean())
+                    mall.get("/api/audit", visit().admin()).brokenRules().stream()
                             .map(check -> check.get("name").asString())
                             .collect(toSet());
             rules.add(failing, faults.areAllReady(), clock.instant());
