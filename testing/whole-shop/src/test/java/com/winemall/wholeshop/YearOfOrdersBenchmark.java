@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
 /// Times the calls behind each page of the console. The target is for two idle cores.
@@ -16,7 +16,7 @@ class YearOfOrdersBenchmark extends YearOfOrdersIT {
     private final List<String> slowPages = new ArrayList<>();
 
     @Override
-    void checkAnswers(String path, Set<String> calls) {
+    void checkAnswers(String path, Map<String, Integer> calls) {
         long begun = System.nanoTime();
         super.checkAnswers(path, calls);
         var taken = Duration.ofNanos(System.nanoTime() - begun);

@@ -2,6 +2,7 @@ package com.winemall.wholeshop;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.wholeshop.OpenMall.eventually;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -81,7 +82,10 @@ class YearOfOrdersIT {
         assertThat(page.getByText("Oldest payment")).isVisible();
 
         for (var path : pages(ids)) {
-            checkAnswers(path, callsOf(page, path));
+            checkAnswers(
+                    path,
+                    callsOf(page, path).stream()
+                            .collect(toMap(call -> call, YearOfOrdersIT::statusOf)));
         }
 
         page.navigate(SHOP + "/console/customers?q=" + YearOfOrders.PHONE);
@@ -263,15 +267,17 @@ class YearOfOrdersIT {
     }
 
     /// Sends all calls of a page at once.
-    void checkAnswers(String path, Set<String> calls) {
+    ///
+    /// @param calls with the status that each has to get
+    void checkAnswers(String path, Map<String, Integer> calls) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            calls.stream()
+            calls.keySet().stream()
                     .map(call ->
                             CompletableFuture.runAsync(
                                     () ->
                                             MALL.client()
                                                     .get(call, MALL.admin())
-                                                    .expect(statusOf(call)),
+                                                    .expect(calls.get(call)),
                                     threads))
                     .toList()
                     .forEach(CompletableFuture::join);
