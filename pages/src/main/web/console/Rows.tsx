@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { PageOf } from "../common/api";
 import { atPage, entered, type ListPath, type RowOf } from "../common/apiPath";
 import { announce } from "../common/announce";
+import { Failure } from "../common/Failure";
 import { number } from "../common/format";
 import { useQuery } from "../common/router";
 import { useLoaded, type Loaded } from "../common/useLoaded";
@@ -53,7 +54,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   const page = isPaged ? Number(query.get("page") ?? 0) : 0;
   const search = page ? atPage(path, page) : path;
   const own = useLoaded(props.loaded ? undefined : search, () => PACE) as Loaded<PageOf<T>>;
-  const { data, isAway } = props.loaded ?? own;
+  const { data, problem, isAway } = props.loaded ?? own;
   const [shown, setShown] = useState<{ search: string; rows: T[] }>();
 
   useEffect(() => {
@@ -124,6 +125,7 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
           </tbody>
         </Table>
       )}
+      <Failure of={problem} />
       {isAway ? (
         <p role="status">{text.partAway}</p>
       ) : (

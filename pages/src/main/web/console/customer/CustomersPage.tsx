@@ -1,4 +1,5 @@
 import { apiPath } from "../../common/apiPath";
+import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { useQuery } from "../../common/router";
 import { SearchForm } from "../../common/SearchForm";
@@ -61,6 +62,7 @@ function Found({ q }: { q: string }) {
   const mayBeOrder = !q.includes("@") && (/\d/.test(q) || accounts.data?.length === 0);
   const orders = useLoaded(mayBeOrder ? ordersPath : undefined);
   const asked = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
+  const problem = asked.find((it) => it.problem)?.problem;
   const lists = [accounts, recipients];
   const found = new Map<string, Partial<FoundCustomer>>(
     [...(accounts.data ?? []), ...(recipients.data ?? [])].map((it) => [it.id, it]),
@@ -86,11 +88,12 @@ function Found({ q }: { q: string }) {
               </tbody>
             </Table>
           )}
+          <Failure of={problem} />
           <p role="status" class="soft">
             {asked.some(({ isAway }) => isAway)
               ? text.partAway
               : !asked.every(({ data }) => data)
-                ? text.checking
+                ? !problem && text.checking
                 : found.size === 0
                   ? words.none
                   : lists.some(({ data }) => data?.length === FOUND_MAX) && words.more}

@@ -201,7 +201,7 @@ class AllocationPagesIT {
     void the_pages_are_accessible_and_fit_a_phone(Page page) {
         shop.role = "ADMIN";
         shop.allocations.offer(3);
-        logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
         var pages = List.of("/", "/allocations", "/console/allocations", CONSOLE);
 
         assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();

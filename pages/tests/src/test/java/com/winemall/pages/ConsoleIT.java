@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
@@ -388,6 +389,21 @@ class ConsoleIT {
         assertThat(rows).hasCount(2);
         more.click();
         assertThat(rows.first()).containsText("Out of paper");
+    }
+
+    @Test
+    void a_list_that_is_refused_says_so(Page page) {
+        var refusal =
+                new Route.FulfillOptions()
+                        .setStatus(403)
+                        .setContentType("application/problem+json")
+                        .setBody("{\"status\":403,\"code\":\"FORBIDDEN\"}");
+        logIn(page, address);
+        page.route(Pattern.compile("/api/staff/changes"), route -> route.fulfill(refusal));
+
+        page.navigate(address + "/console/staff");
+
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("(FORBIDDEN)");
     }
 
     @Test

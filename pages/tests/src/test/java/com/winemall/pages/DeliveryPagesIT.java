@@ -439,7 +439,7 @@ class DeliveryPagesIT {
     void the_pages_are_accessible_and_fit_a_phone(Page page) {
         shop.role = "CELLAR";
         remember();
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
         var paths =
                 List.of(
                         "/orders/PREPARING",

@@ -70,7 +70,7 @@ class DevServerIT {
     @BeforeEach
     void log_in(Page page) {
         shop.open();
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
     }
 
     @Test

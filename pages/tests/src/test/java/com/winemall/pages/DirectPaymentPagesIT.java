@@ -194,7 +194,7 @@ class DirectPaymentPagesIT {
                 unpaid("TRANSFER"),
                 Map.of("id", FakeShop.UNPAID, "means", "TRANSFER", "amount", 1_000));
         shop.role = "SUPPORT";
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
         var paths = List.of(ORDER, "/console" + ORDER, "/console/transfers");
 
         assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();

@@ -36,6 +36,11 @@ final class FakeConsole {
     private static final Pattern TIME = Pattern.compile("\"@(-?\\d+)\"");
     private static final List<String> FILTERS = List.of("status", "state");
 
+    /// The lists that each release and each wine has. They are empty unless the data has rows.
+    private static final Pattern OWN_LISTS =
+            Pattern.compile(
+                    "/api/(events/[^/]+/(entries|holders|wishes)|products/[^/]+/movements)");
+
     /// The received actions, such as `/api/sagas/1/cancel {reason=…}`.
     final List<String> actions = new CopyOnWriteArrayList<>();
 
@@ -97,6 +102,9 @@ final class FakeConsole {
             return json(answers.responses().get(path));
         }
         var all = answers.lists().get(path);
+        if (all == null && OWN_LISTS.matcher(path).matches()) {
+            all = List.of();
+        }
         if (all == null) {
             return find(path)
                     .<Mono<ServerResponse>>map(FakeShop::json)

@@ -123,6 +123,27 @@ final class FakeReleases {
         return event;
     }
 
+    /// Moves the start of a release to three seconds from now, together with its first tier and the
+    /// customer's draw. A test can thus take its time for the steps before the start.
+    void startSoon(String id) {
+        var start = Instant.now().plusSeconds(3).toString();
+        var event = events.get(id);
+        if (event.containsKey("tiers")) {
+            var tiers = new ArrayList<>(FakeShop.list(event, "tiers"));
+            tiers.set(0, with(tiers.getFirst(), "opensAt", start));
+            event.put("tiers", tiers);
+        }
+        event.put("startsAt", start);
+        entries.computeIfPresent(id, (_, entry) -> with(entry, "drawAt", start));
+    }
+
+    private static Map<String, Object> with(
+            Map<String, Object> object, String field, Object value) {
+        var changed = new HashMap<>(object);
+        changed.put(field, value);
+        return changed;
+    }
+
     /// Holds one of the shop's orders for review.
     void hold(String order, String customer) {
         related.add(

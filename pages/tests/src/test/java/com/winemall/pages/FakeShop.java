@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -175,6 +176,9 @@ final class FakeShop {
     /// Number of accepted orders whose responses get lost.
     final AtomicInteger answersLost = new AtomicInteger();
 
+    /// Payments with the token `tok_slow` wait until a test completes this.
+    volatile CompletableFuture<Boolean> slowPaymentsEnd = new CompletableFuture<>();
+
     /// Lifetime of an access token.
     volatile Duration login = Duration.ofMinutes(15);
 
@@ -239,6 +243,7 @@ final class FakeShop {
         agency = Map.of();
         window = Map.of("provider", "PORTONE", "storeId", "store-1", "paymentId", "order1");
         refused.clear();
+        slowPaymentsEnd = new CompletableFuture<>();
         allocations.open();
         announcements.open();
         catalogue.open();
@@ -259,6 +264,7 @@ final class FakeShop {
                         keys,
                         releases.events,
                         releases.entries,
+                        releases.wanted,
                         releases.wishes)
                 .forEach(Map::clear);
         Stream.of(
@@ -691,7 +697,7 @@ final class FakeShop {
                         "updatedAt",
                         now));
         orders.put(id, order);
-        timelines.put(id, new ArrayList<>());
+        timelines.put(id, new CopyOnWriteArrayList<>());
         return change(order, "PENDING", null);
     }
 
@@ -819,7 +825,7 @@ final class FakeShop {
                                                                     "noMoneyMoved",
                                                                     true));
                                     case "tok_slow" ->
-                                            Mono.delay(Duration.ofSeconds(3))
+                                            Mono.fromFuture(slowPaymentsEnd, true)
                                                     .then(Mono.defer(() -> paid(order)));
                                     // The provider's webhook is faster than the browser.
                                     case "pay_reported" ->
@@ -858,7 +864,7 @@ final class FakeShop {
         return json(order);
     }
 
-    private Mono<ServerResponse> paid(Map<String, Object> order) {
+    private synchronized Mono<ServerResponse> paid(Map<String, Object> order) {
         if (!"NOTPAYED".equals(order.get("status"))) {
             return problem(CONFLICT, "NOT_PAYABLE");
         }

@@ -120,7 +120,7 @@ class LookIT {
         page.route(
                 "**/api/shop/pictures/*",
                 route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(picture)));
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
 
         assertThat(Accessibility.faults(page, address, List.of("/"), "en", ColorScheme.LIGHT))
                 .isEmpty();

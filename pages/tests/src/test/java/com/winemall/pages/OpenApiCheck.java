@@ -18,6 +18,7 @@ import org.springframework.web.reactive.function.server.HandlerFilterFunction;
 import org.springframework.web.reactive.function.server.HandlerFunction;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -31,6 +32,10 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String LOCATION = "urn:winemall:openapi";
     private static final JsonNode DOCUMENT = read();
+    private static final List<PathPattern> PATHS =
+            DOCUMENT.get("paths").propertyNames().stream()
+                    .map(PathPatternParser.defaultInstance::parse)
+                    .toList();
     private static final SchemaRegistry SCHEMAS =
             SchemaRegistry.withDialect(
                     Dialects.getOpenApi31(),
@@ -154,10 +159,9 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
     /// @return a JSON pointer into the document
     private static Optional<String> operationOf(ServerRequest request) {
         var method = request.method().name().toLowerCase(Locale.ROOT);
-        return DOCUMENT.get("paths").propertyNames().stream()
-                .filter(path -> DOCUMENT.get("paths").get(path).has(method))
-                .map(PathPatternParser.defaultInstance::parse)
+        return PATHS.stream()
                 .filter(path -> path.matches(request.requestPath()))
+                .filter(path -> DOCUMENT.get("paths").get(path.getPatternString()).has(method))
                 .min(Comparator.naturalOrder())
                 .map(path -> "/paths/" + escape(path.getPatternString()) + "/" + method);
     }

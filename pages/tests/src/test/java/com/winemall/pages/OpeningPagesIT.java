@@ -44,7 +44,7 @@ class OpeningPagesIT {
 
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
         assertThat(heading(page, "Opening soon")).isVisible();
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
         assertThat(page.getByText("Only staff can see the wines")).isVisible();
 
         page.navigate(address + "/console");
@@ -88,7 +88,7 @@ class OpeningPagesIT {
         shop.role = "ADMIN";
         settings.set(new Opening(false));
         page.route("**/api/users/me", OpeningPagesIT::answerWithKoreanAccount);
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
 
         var change =
                 page.waitForRequest(

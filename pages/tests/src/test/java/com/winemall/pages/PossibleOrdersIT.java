@@ -20,17 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.test.context.TestPropertySource;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Renders the orders that order-service's `PossibleOrdersTest` has generated from the rules. Any
 /// error in the browser fails the test.
 @ShopTest
-@TestPropertySource(
-        properties = {
-            "winemall.limits.ordinary.person.rate=1000",
-            "winemall.limits.ordinary.address.rate=1000"
-        })
 @ExtendWith(Chromium.class)
 @Tag("nightly")
 class PossibleOrdersIT {
@@ -60,7 +54,7 @@ class PossibleOrdersIT {
 
     @Test
     void customers_can_read_each_order(Page page) {
-        StorefrontIT.logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
 
         shop.orders.forEach((id, order) -> {
             go(page, "/orders/" + id, id);

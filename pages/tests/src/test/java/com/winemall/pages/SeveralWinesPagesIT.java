@@ -8,7 +8,6 @@ import static com.winemall.pages.FakeOffers.units;
 import static com.winemall.pages.StorefrontIT.button;
 import static com.winemall.pages.StorefrontIT.heading;
 import static com.winemall.pages.StorefrontIT.link;
-import static com.winemall.pages.StorefrontIT.logIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -42,7 +41,7 @@ class SeveralWinesPagesIT {
 
     @BeforeEach
     void log_in_on_a_phone(Page page) {
-        logIn(page, address);
+        StorefrontIT.logInWithForm(page, address);
         page.setViewportSize(360, 740);
     }
 

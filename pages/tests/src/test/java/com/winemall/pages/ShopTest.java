@@ -47,6 +47,12 @@ import org.springframework.test.util.ReflectionTestUtils;
                     .and("spring.data.redis.port=" + Backends.get().redisPort())
                     .and(
                             "winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com")
+                    // All tests are one customer at one address, and would wait for their limits.
+                    .and(
+                            "winemall.limits.ordinary.person.rate=1000",
+                            "winemall.limits.ordinary.address.rate=1000",
+                            "winemall.limits.credentials.person.rate=1000",
+                            "winemall.limits.credentials.address.rate=1000")
                     .and("winemall.metrics.port=0")
                     .and("winemall.pages.fault-panel=http://localhost:8092")
                     .applyTo(context);

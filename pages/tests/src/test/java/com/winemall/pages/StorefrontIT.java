@@ -11,6 +11,7 @@ import com.microsoft.playwright.WebSocketRoute;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ class StorefrontIT {
 
     private void checkEveryPage(String language, ColorScheme scheme, Page page) {
         shop.lengthenTitles();
-        logIn(page);
+        logInWithForm(page, address);
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
         checkOut(page);
 
@@ -167,6 +168,7 @@ class StorefrontIT {
         assertThat(heading(page, "Processing your payment")).isVisible();
 
         page.reload();
+        shop.slowPaymentsEnd.complete(true);
 
         assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
         assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
@@ -300,10 +302,11 @@ class StorefrontIT {
     @Test
     void a_page_that_was_opened_early_enables_its_button_at_the_start(Page page) {
         logIn(page);
-        shop.releases.add("soon", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofSeconds(15));
+        shop.releases.add("soon", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(1));
         page.navigate(address + "/events/soon");
         assertThat(button(page, "Opens at")).hasAttribute("aria-disabled", "true");
 
+        shop.releases.startSoon("soon");
         button(page, "Order one bottle").click();
 
         assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
@@ -317,13 +320,14 @@ class StorefrontIT {
         logIn(page);
         var event =
                 shop.releases.add(
-                        "three", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofSeconds(8));
+                        "three", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(1));
         event.put("tiers", List.of(Map.of("opensAt", event.get("startsAt"), "perCustomer", 3)));
         page.navigate(address + "/events/three");
 
         page.locator("#quantity").fill("9");
         page.reload();
         assertThat(page.getByLabel("I will take fewer")).isChecked();
+        shop.releases.startSoon("three");
         button(page, "Order 3 bottles").click();
 
         assertThat(heading(page, "You came 17th. 3 bottles are set aside for you")).isVisible();
@@ -420,8 +424,8 @@ class StorefrontIT {
     void a_customer_enters_a_lottery_and_gets_its_result_without_another_click(Page page) {
         logIn(page);
         shop.releases
-                .add("drawn", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofSeconds(10))
-                .put("safeguards", Map.of("lotteryWindow", "PT2M", "boughtBefore", true));
+                .add("drawn", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(2))
+                .put("safeguards", Map.of("lotteryWindow", "PT10M", "boughtBefore", true));
         page.navigate(address + "/events/drawn");
         assertThat(page.getByText("Only for customers who have bought from us before."))
                 .isVisible();
@@ -429,13 +433,14 @@ class StorefrontIT {
         button(page, "Enter the draw").click();
 
         assertThat(heading(page, "You are in the draw")).isVisible();
+        shop.releases.startSoon("drawn");
         page.reload();
         assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
     }
 
     @Test
     void a_connected_page_follows_a_release_and_wins_without_a_request(Page page) {
-        logIn(page);
+        logInWithForm(page, address);
         page.navigate("about:blank");
         await().until(() -> !shop.isListenedTo());
         List<String> requests = new CopyOnWriteArrayList<>();
@@ -530,12 +535,13 @@ class StorefrontIT {
     @Test
     void the_waiting_room_admits_without_a_click(Page page) {
         logIn(page);
-        shop.releases.waitingRoom.set(1);
+        shop.releases.waitingRoom.set(Integer.MAX_VALUE);
         page.navigate(address + "/events/open");
 
         button(page, "Order one bottle").click();
 
         assertThat(page.getByText("312th")).isVisible();
+        shop.releases.waitingRoom.set(0);
         assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
     }
 
@@ -653,7 +659,7 @@ class StorefrontIT {
 
     @Test
     void tabs_renew_the_login_once(Page page) {
-        logIn(page);
+        logInWithForm(page, address);
         var other = page.context().newPage();
         other.navigate(address);
         var expired =
@@ -713,7 +719,7 @@ class StorefrontIT {
 
     @Test
     void scripts_can_read_no_token(Page page) {
-        logIn(page);
+        logInWithForm(page, address);
 
         assertThat(page.evaluate("document.cookie").toString()).matches("session=\\d+");
         assertThat(page.context().cookies())
@@ -820,7 +826,38 @@ class StorefrontIT {
         logIn(page, address);
     }
 
+    /// Leaves the cookies and the stored values of a login, and ends on an empty document. This
+    /// saves each test the two page loads of [#logInWithForm].
     static void logIn(Page page, String address) {
+        var credentials =
+                RequestOptions.create()
+                        .setHeader("Sec-Fetch-Site", "same-origin")
+                        .setData(Map.of("email", "kim@example.com", "password", FakeShop.PASSWORD));
+        assertThat(page.request().post(address + "/api/session", credentials)).isOK();
+        var member = page.request().get(address + "/api/users/me");
+        assertThat(member).isOK();
+
+        // Only a document of the shop's origin can write to its storage.
+        var empty = address + "/empty";
+        var document =
+                new Route.FulfillOptions()
+                        .setContentType("text/html")
+                        .setBody("<!DOCTYPE html><link rel=\"icon\" href=\"data:,\">");
+        page.route(empty, route -> route.fulfill(document));
+        page.navigate(empty);
+        page.unroute(empty);
+        page.evaluate(
+                """
+                member => {
+                  localStorage.setItem("member", member);
+                  localStorage.setItem("language", localStorage.getItem("language") ?? "en");
+                }
+                """,
+                member.text());
+    }
+
+    /// Ends on the first page, with the scripts in the browser's cache, as a customer's login does.
+    static void logInWithForm(Page page, String address) {
         page.navigate(address + "/login");
         page.getByLabel("Email address").fill("kim@example.com");
         page.getByLabel("Password").fill(FakeShop.PASSWORD);
