@@ -37,6 +37,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Only FreePorts is used, so the servers are left out. -->
+      <groupId>com.winemall</groupId>
+      <artifactId>embedded</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- For what Spring Boot and the starters say of their settings. -->
       <groupId>com.winemall</groupId>
       <artifactId>first-come</artifactId>

@@ -95,7 +95,7 @@ class HeadersIT {
                         "resilience4j_circuitbreaker_state{name=\"order-service/PAYMENT@127.0.0.1:%d\",service=\"gateway\",state=\"open\"}"
                                 .formatted(FakeBackends.ORDERS.address().getPort()))
                 .contains("winemall_limits_local_total")
-                .doesNotContain("4711");
+                .doesNotContain("/4711");
     }
 
     @Test

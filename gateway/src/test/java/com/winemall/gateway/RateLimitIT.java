@@ -107,7 +107,11 @@ class RateLimitIT {
 
         assertThat(logins.subList(0, CREDENTIALS_BURST)).containsOnly(200);
         assertThat(logins).contains(429);
-        assertThat(client.post("/api/users").status()).isEqualTo(429);
+        // The bucket may get a token back at any moment. A separate one would allow all of these.
+        assertThat(
+                        IntStream.range(0, CREDENTIALS_BURST)
+                                .map(_ -> client.post("/api/users").status()))
+                .contains(429);
         assertThat(client.getAsCustomer("/api/orders").status()).isEqualTo(200);
     }
 

@@ -103,7 +103,7 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_expires() {
         var page =
-                keep(OpenPage.ofMember(port, Tokens.until(Instant.now().plusSeconds(2), customer)));
+                keep(OpenPage.ofMember(port, Tokens.until(Instant.now().plusSeconds(5), customer)));
 
         assertThat(page.closed()).isEqualTo(4401);
     }

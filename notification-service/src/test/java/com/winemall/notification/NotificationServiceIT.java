@@ -1132,7 +1132,8 @@ class NotificationServiceIT {
         var doubtful = awaitListed(order, "IN_DOUBT");
         assertThat(doubtful.at("/lastError").asString()).startsWith("SdkClientException: ");
         assertThat(list("?status=IN_DOUBT&size=100").toString()).contains(order.toString());
-        await().atMost(20, TimeUnit.SECONDS)
+        // The gauge is refreshed every 15 seconds.
+        await().atMost(40, TimeUnit.SECONDS)
                 .untilAsserted(() ->
                         assertThat(text("/actuator/prometheus"))
                                 .containsPattern(

@@ -28,7 +28,7 @@ class OtherVersionsIT {
                 OtherVersions.send(Topics.ORDER_OUTCOMES, "order-service.orders", this::place);
 
         assertThat(refused).isEmpty();
-        // Orders that can be paid have a deadline in January.
+        // Orders that can be paid time out, because their frozen deadline has passed.
         await().untilAsserted(() ->
                 assertThat(
                                 jdbc.sql(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class TableOwnersTest {
 
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");
-    private static final Path SCHEMA = Path.of("src/main/resources/db/migration/V1__schema.sql");
+    private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
 
     /// The view `sale_order` is what orders offer to sales. The tables of `libs/first-come` belong
     /// to sales.
@@ -74,7 +74,8 @@ class TableOwnersTest {
 
     private static final Pattern STRING =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
-    private static final Pattern CREATED = Pattern.compile("create (?:table|view) (\\w+)");
+    private static final Pattern CREATED =
+            Pattern.compile("create (?:table|view) (?:if not exists )?(\\w+)");
     private static final Pattern READ = Pattern.compile("\\b(?:from|join)\\s+(\\w+)");
     private static final Pattern WRITTEN =
             Pattern.compile("\\b(?:insert into|update|delete from)\\s+(\\w+)");
@@ -116,7 +117,12 @@ class TableOwnersTest {
 
     @Test
     void every_table_has_an_owner() throws IOException {
-        var tables = tables(CREATED, Files.readString(SCHEMA)).toList();
+        List<String> tables = new ArrayList<>();
+        try (var files = Files.walk(MIGRATIONS)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                tables.addAll(tables(CREATED, Files.readString(file)).toList());
+            }
+        }
 
         assertThat(tables).contains("sale").allMatch(table -> ownerOf(table).isPresent());
     }

@@ -31,8 +31,9 @@ class CatalogueIT {
     private final JdbcClient jdbc;
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
 
-    /// A country of its own, so that tests do not see each other's wines.
-    private final String country = "Land " + UUID.randomUUID();
+    /// A country of its own, so that tests do not see each other's wines. It has no digit 2,
+    /// because a search for a year also looks inside words.
+    private final String country = "Land " + UUID.randomUUID().toString().replace('2', 'g');
 
     CatalogueIT(@LocalServerPort int port, JdbcClient jdbc) {
         this.port = port;
@@ -524,6 +525,8 @@ class CatalogueIT {
         var wine =
                 wines.add(
                         Map.of(
+                                "name",
+                                "Cleared",
                                 "country",
                                 country,
                                 "vintage",

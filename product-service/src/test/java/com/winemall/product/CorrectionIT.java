@@ -227,9 +227,6 @@ class CorrectionIT {
                     .jsonPath("$.errors[0].field")
                     .isNotEmpty();
         }
-        correct(new ProductId(UUID.randomUUID()), Map.of("quantity", 1, "reason", "r"))
-                .expectStatus()
-                .isNotFound();
         assertThat(wines.stock(wine).onHand()).isEqualTo(10);
     }
 

@@ -241,7 +241,11 @@ class ImportJobsIT {
 
     private Optional<Integer> blocked(String statement) {
         return jdbc.sql(
-                        "select pid from pg_stat_activity where wait_event_type = 'Lock' and query like ?")
+                        """
+                        select pid from pg_stat_activity
+                        where datname = current_database()
+                          and wait_event_type = 'Lock' and query like ?
+                        """)
                 .param(statement)
                 .query(Integer.class)
                 .optional();

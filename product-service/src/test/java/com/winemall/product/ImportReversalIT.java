@@ -181,7 +181,11 @@ class ImportReversalIT {
 
     private Optional<Integer> blockedAtStock() {
         return jdbc.sql(
-                        "select pid from pg_stat_activity where wait_event_type = 'Lock' and query like 'select from stock %'")
+                        """
+                        select pid from pg_stat_activity
+                        where datname = current_database()
+                          and wait_event_type = 'Lock' and query like 'select from stock %'
+                        """)
                 .query(Integer.class)
                 .optional();
     }

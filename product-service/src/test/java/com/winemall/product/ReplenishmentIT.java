@@ -151,8 +151,13 @@ class ReplenishmentIT {
         var wine = ordered(12);
         var request = requests(wine).getFirst();
 
-        for (int i = 0; i < 5; i++) {
-            work.send("again", message(request));
+        try (var letters = TestTopic.openDeadLetters(Topics.PRODUCT_REPLENISHMENTS, "factory")) {
+            for (int i = 0; i < 5; i++) {
+                work.send("again", message(request));
+            }
+            // The dead letter of a later record shows that the repeated ones have been read.
+            work.sendRaw(message(request).key(), "{".getBytes(UTF_8), Map.of("ce_type", "x"));
+            await().until(() -> !letters.records().isEmpty());
         }
         ordered(1);
 

@@ -29,8 +29,10 @@ class SearchIT {
     private final JdbcClient jdbc;
     private final Wines wines;
 
-    /// A word of its own, so that tests do not see each other's wines.
-    private final String cellar = "cellar" + UUID.randomUUID().toString().replace("-", "");
+    /// A word of its own, so that tests do not see each other's wines. It has no digit 2, because a
+    /// search for a year also looks inside words.
+    private final String cellar =
+            "cellar" + UUID.randomUUID().toString().replace("-", "").replace('2', 'g');
 
     SearchIT(@LocalServerPort int port, JdbcClient jdbc) {
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();

@@ -4,9 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.embedded.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,20 +24,20 @@ final class ApiServer implements AutoCloseable {
     private final Path directory;
     private final int port;
 
-    ApiServer(Path directory) throws IOException {
+    ApiServer(Path directory) {
         this.directory = directory;
-        this.port = freePort();
+        this.port = FreePorts.one();
     }
 
     /// Skips the test if a program is missing.
     void start() throws IOException {
         Programs.assumeInstalled("etcd", "helm", "kube-apiserver", "kubectl", "openssl");
-        var etcd = "http://127.0.0.1:" + freePort();
+        var etcd = "http://127.0.0.1:" + FreePorts.one();
         launch(
                 "etcd",
                 "--listen-client-urls=" + etcd,
                 "--advertise-client-urls=" + etcd,
-                "--listen-peer-urls=http://127.0.0.1:" + freePort());
+                "--listen-peer-urls=http://127.0.0.1:" + FreePorts.one());
         run(Stream.of("openssl", "genrsa", "-out", "accounts.key", "2048")).assertSuccess();
         Files.writeString(directory.resolve("tokens"), token + ",admin,admin,system:masters");
         Files.createFile(directory.resolve("kubeconfig"));
@@ -124,12 +123,6 @@ final class ApiServer implements AutoCloseable {
 
     private ProcessBuilder inDirectory(List<String> command) {
         return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     record Result(int exitCode, String output) {

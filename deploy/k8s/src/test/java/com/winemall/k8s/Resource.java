@@ -36,10 +36,6 @@ record Resource(ObjectNode tree) {
         return (ObjectNode) tree.at(pointer);
     }
 
-    Map<String, String> labels() {
-        return texts(at("/metadata/labels"));
-    }
-
     Stream<JsonNode> elements(String pointer) {
         return at(pointer).valueStream();
     }

@@ -41,6 +41,8 @@ import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.ConsistencyMonitor;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.PoolReconciler;
@@ -76,8 +78,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -93,6 +97,7 @@ class AdmissionServiceIT {
 
     @Autowired private Housekeeping housekeeping;
     @Autowired private JdbcAdmissions stored;
+    @Autowired private Watermarks watermarks;
     private final AdmissionService service;
     private final Pools pools;
     private final Admissions admissions;
@@ -109,6 +114,8 @@ class AdmissionServiceIT {
     private final PoolScripts scripts;
     private final FirstComeSettings settings;
     private final Departures departures;
+    private final UUID gateway = UUID.randomUUID();
+    private final List<UUID> opened = new ArrayList<>();
 
     AdmissionServiceIT(
             AdmissionService service,
@@ -145,6 +152,13 @@ class AdmissionServiceIT {
         this.departures = departures;
     }
 
+    /// An open pool would be reconciled ten times a second during all later tests.
+    @AfterEach
+    void closePools() {
+        allowDraws();
+        opened.forEach(pool -> transaction.executeWithoutResult(_ -> pools.close(pool)));
+    }
+
     @Test
     void a_crowd_that_clicks_twice_gets_all_units_once_and_numbers_without_gaps() {
         var pool = open(terms(100));
@@ -172,8 +186,9 @@ class AdmissionServiceIT {
         decide(service, pool, arrival(UUID.randomUUID()));
         long before = writingTransactions();
 
-        crowd(people(500), person -> decide(service, pool, arrival(person)));
+        var told = crowd(people(500), person -> decide(service, pool, arrival(person)));
 
+        assertThat(told).containsOnly(new AdmissionResult.SoldOut());
         assertThat(rowsOf(pool)).isEqualTo(1);
         assertThat(writingTransactions() - before).as("only for counters").isLessThan(100);
     }
@@ -647,7 +662,7 @@ class AdmissionServiceIT {
     void added_units_go_to_the_queue_first() {
         var pool = open(withQueue(1));
         var told = people(700);
-        enter(pool, told);
+        enterInBatches(pool, told);
 
         pools.grow(pool, 650);
         awaitWares(pool, 651);
@@ -685,18 +700,18 @@ class AdmissionServiceIT {
     @Test
     void people_who_come_just_before_the_opening_count_at_it_once_and_in_the_order_of_their_lots(
             @Autowired Lotteries lotteries) {
-        var opening = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.MICROS);
+        var opening = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.MICROS);
+        var justBefore = opening.minusMillis(950);
+        holdDraws(justBefore);
         var id = UUID.randomUUID();
         var lottery = lotteries.create(id);
         var pool = open(new PoolTerms(id, 5, 1, true, 0, opening, null));
         var early = TestPools.people(PoolScripts.CHUNK + 20);
-        var arrivals = early.stream().map(TestPools::arrival).toList();
-        await().pollInterval(Duration.ofMillis(10))
-                .until(() -> Instant.now().isAfter(opening.minusMillis(950)));
+        var arrivals = early.stream().map(it -> arrivedAt(it, justBefore)).toList();
 
         assertThat(service.attempt(pool, arrivals)).hasOnlyElementsOfType(Attempt.Again.class);
         service.attempt(pool, arrivals.subList(0, 3));
-        await().pollInterval(Duration.ofMillis(10)).until(() -> Instant.now().isAfter(opening));
+        allowDraws();
 
         assertThat(decide(service, pool, arrival(UUID.randomUUID())))
                 .as("after the opening, but before the others ask again")
@@ -743,11 +758,13 @@ class AdmissionServiceIT {
 
     @Test
     void a_wide_lottery_keeps_its_lots_during_a_pause_and_is_drawn_without_a_request() {
-        var opening = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+        var opening = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.MICROS);
+        var inTime = opening.minusSeconds(2);
+        holdDraws(inTime);
         var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, false, 0, opening, null));
         var people = people(3);
         for (var person : people) {
-            var arrival = arrival(person, null, null, Duration.ofMinutes(1));
+            var arrival = arrival(person, null, inTime, Duration.ofMinutes(1));
             assertThat(decide(service, pool, arrival))
                     .isInstanceOfSatisfying(
                             AdmissionResult.InLottery.class,
@@ -755,7 +772,7 @@ class AdmissionServiceIT {
         }
         assertThat(service.leave(pool, people.getLast())).isEqualTo(LeaveResult.LEFT);
         pools.pause(pool, "to look at it");
-        await().until(() -> Instant.now().isAfter(opening));
+        allowDraws();
         assertThat(decide(service, pool, arrival(people.getFirst())))
                 .isEqualTo(new AdmissionResult.Paused());
         assertThat(service.status(pool, people.getFirst()))
@@ -779,11 +796,12 @@ class AdmissionServiceIT {
     void a_pool_admits_only_while_it_is_open() {
         var soon = Instant.now().plusMillis(2_000);
         var terms = terms(5);
-        var pool =
-                open(new PoolTerms(terms.poolId(), 5, 1, false, 0, soon, soon.plusMillis(1_500)));
+        var pool = open(new PoolTerms(terms.poolId(), 5, 1, false, 0, soon, null));
+        var ending = open(new PoolTerms(UUID.randomUUID(), 5, 1, false, 0, terms.opensAt(), soon));
 
         var eager = UUID.randomUUID();
-        assertThat(decide(service, pool, arrival(eager))).isEqualTo(new AdmissionResult.NotOpen());
+        assertThat(decide(service, pool, arrivedAt(eager, soon.minusSeconds(2))))
+                .isEqualTo(new AdmissionResult.NotOpen());
         await().atMost(TIMEOUT)
                 .until(() ->
                         decide(service, pool, arrival(eager)) instanceof AdmissionResult.Admitted);
@@ -794,6 +812,9 @@ class AdmissionServiceIT {
         pools.resume(pool);
         assertThat(decide(service, pool, arrival(UUID.randomUUID())))
                 .isInstanceOf(AdmissionResult.Admitted.class);
+        assertThat(decide(service, ending, arrival(eager))).isEqualTo(new AdmissionResult.Closed());
+        awaitSettled(ending, 5);
+        transaction.executeWithoutResult(_ -> pools.closeAt(pool, Instant.now()));
         await().atMost(TIMEOUT)
                 .until(() ->
                         decide(service, pool, arrival(eager)) instanceof AdmissionResult.Closed);
@@ -830,7 +851,7 @@ class AdmissionServiceIT {
     void a_queue_is_served_to_its_end_after_a_crash_in_between() {
         var pool = open(withQueue(1));
         int waiting = PoolScripts.CHUNK + 20;
-        enter(pool, people(1 + waiting));
+        enterInBatches(pool, people(1 + waiting));
 
         rows.resize(pool, waiting);
         scripts.update(rows.find(pool).orElseThrow());
@@ -891,11 +912,9 @@ class AdmissionServiceIT {
             }
         }
 
-        for (int i = 0; i < told.size(); i++) {
-            if (told.get(i) instanceof AdmissionResult.Admitted admitted) {
-                assertThat(stored.ofReference(admitted.admission().reference())).isNotEmpty();
-            }
-        }
+        assertThat(stored.admitted(pool, 0, Integer.MAX_VALUE))
+                .extracting(Admission::reference)
+                .containsAll(admissions(told).stream().map(Admission::reference).toList());
         assertThat(wares(pool)).isEqualTo(400);
         assertThat(pools.find(pool).orElseThrow())
                 .satisfies(view -> {
@@ -1045,13 +1064,7 @@ class AdmissionServiceIT {
         var people = people(300);
         var clicks = Stream.concat(people.stream(), people.stream()).toList();
 
-        crowd(
-                clicks,
-                person ->
-                        await().atMost(TIMEOUT)
-                                .until(
-                                        () -> decide(service, pool, arrival(person)),
-                                        answer -> !(answer instanceof AdmissionResult.NotReady)));
+        crowd(clicks, person -> enterUntilDecided(pool, person));
 
         assertThat(statistics.of(pool).totals())
                 .containsEntry("requests", 600L)
@@ -1235,7 +1248,23 @@ class AdmissionServiceIT {
     private UUID open(PoolTerms terms) {
         pools.open(terms);
         pools.open(terms);
+        opened.add(terms.poolId());
+        // The reconciler may have begun to build the pool first, and may not have finished.
+        await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> scripts.read(terms.poolId()).state(),
+                        Set.of("OPEN", "CLOSED")::contains);
         return terms.poolId();
+    }
+
+    /// Plays a gateway that still holds entries from this time, so that no later lottery is drawn.
+    private void holdDraws(Instant since) {
+        watermarks.report(new Watermark(gateway, since), TIMEOUT);
+    }
+
+    private void allowDraws() {
+        watermarks.report(new Watermark(gateway, Instant.now()), Duration.ZERO);
     }
 
     /// Repeats an entry that was not decided in time, as clients do. On a busy machine, the first
@@ -1252,6 +1281,16 @@ class AdmissionServiceIT {
     /// Sequential requests.
     private List<AdmissionResult> enter(UUID pool, List<UUID> people) {
         return people.stream().map(person -> decide(service, pool, arrival(person))).toList();
+    }
+
+    /// Keeps the order of the people, and needs only one commit for a hundred of them.
+    private void enterInBatches(UUID pool, List<UUID> people) {
+        people.stream()
+                .map(TestPools::arrival)
+                .gather(Gatherers.windowFixed(100))
+                .forEach(batch ->
+                        assertThat(service.attempt(pool, batch))
+                                .hasOnlyElementsOfType(Attempt.Decided.class));
     }
 
     private static AdmissionResult.Waiting waitingAt(long position, boolean again) {

@@ -25,6 +25,8 @@ import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.Pools;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -70,6 +73,7 @@ class ItemsIT {
     private final List<UUID> items = new ArrayList<>();
     private Instant opensAt = Instant.now().minusSeconds(60);
     private List<Wave> waves = List.of();
+    private @Nullable Instant arrivedAt;
     private int minimum;
 
     @Test
@@ -212,8 +216,13 @@ class ItemsIT {
     }
 
     @Test
-    void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave() {
-        opensAt = Instant.now().plusSeconds(3);
+    void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave(
+            @Autowired Watermarks watermarks) {
+        // The opening has passed, but the draw waits for a gateway that holds earlier entries.
+        opensAt = Instant.now().minusSeconds(1);
+        arrivedAt = opensAt.minusSeconds(2);
+        var watermark = new Watermark(UUID.randomUUID(), arrivedAt);
+        watermarks.report(watermark, TIMEOUT);
         var nextWave = opensAt.plusSeconds(3_600);
         waves =
                 List.of(
@@ -224,6 +233,7 @@ class ItemsIT {
         service.attempt(pool, clicks);
 
         loseRedis();
+        watermarks.report(watermark, Duration.ZERO);
         assertFree(3, 4);
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).entries() == 0);
         loseRedis();
@@ -279,7 +289,7 @@ class ItemsIT {
                 minimum,
                 acceptsFewer,
                 null,
-                null,
+                arrivedAt,
                 Duration.ofMinutes(1));
     }
 

@@ -72,7 +72,17 @@ class ScriptsAgainstModelIT {
 
     @Test
     void random_calls_get_the_same_replies_as_from_the_model() {
-        for (int seed = 0; seed < GAMES; seed++) {
+        playEvery(5);
+    }
+
+    @Test
+    @Tag("nightly")
+    void the_replies_are_the_same_in_all_games() {
+        playEvery(1);
+    }
+
+    private static void playEvery(int step) {
+        for (int seed = 0; seed < GAMES; seed += step) {
             new Game(seed).play();
         }
     }

@@ -103,7 +103,7 @@ class CrashIT {
         commands.send(command.commandId().value(), command);
         service.awaitTheCrash();
         assertThat(effects()).contains(command.orderId().value());
-        assertThat(replies.messages()).isEmpty();
+        assertThat(recordsOf(command, replies)).isEmpty();
         service.restart();
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
@@ -134,7 +134,7 @@ class CrashIT {
         var _ = service.announce(command);
         service.awaitTheCrash();
         assertThat(outboxRows()).isEqualTo(1);
-        assertThat(commands.messages()).isEmpty();
+        assertThat(recordsOf(command, commands)).isEmpty();
         service.restart();
 
         commands.await(command::equals);
@@ -154,7 +154,7 @@ class CrashIT {
         service.restart();
 
         commands.await(2, command::equals);
-        assertThat(Set.copyOf(contentsOf(commands.records()))).hasSize(1);
+        assertThat(Set.copyOf(contentsOf(recordsOf(command, commands)))).hasSize(1);
         assertAllIsAsIfNothingHappened(List.of(command));
     }
 
@@ -171,7 +171,7 @@ class CrashIT {
         var _ = service.redrive(letter);
         service.awaitTheCrash();
         assertThat(effects()).contains(command.orderId().value());
-        assertThat(replies.messages()).isEmpty();
+        assertThat(recordsOf(command, replies)).isEmpty();
         service.restart();
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
@@ -179,7 +179,7 @@ class CrashIT {
         assertThat(again.get("status").asString()).isEqualTo("REDRIVEN");
         assertThat(again.get("actions")).hasSize(1);
         assertAllIsAsIfNothingHappened(List.of(command));
-        assertThat(replies.messages()).hasSize(1);
+        assertThat(recordsOf(command, replies)).hasSize(1);
     }
 
     @Test
@@ -231,6 +231,12 @@ class CrashIT {
 
     private Map<String, List<ConsumerRecord<String, byte[]>>> answers() {
         return replies.records().stream().collect(groupingBy(ConsumerRecord::key));
+    }
+
+    /// After a restart, the topics may also get the messages of an earlier test again.
+    private static List<ConsumerRecord<String, byte[]>> recordsOf(
+            RedeemCoupon command, TestTopic<?> topic) {
+        return topic.recordsToEnd().stream().filter(it -> command.key().equals(it.key())).toList();
     }
 
     /// The records without offset and time.

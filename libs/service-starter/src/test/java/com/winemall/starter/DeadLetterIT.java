@@ -211,7 +211,7 @@ class DeadLetterIT {
         assertThat(effectsOf(command)).isEqualTo(1);
         var answer = recordsOf(command).getFirst();
         assertThat(TestTopic.header(answer, "ce_id")).isEqualTo("the-id/returned");
-        assertThat(commands.records().stream().filter(it -> command.key().equals(it.key())))
+        assertThat(commands.recordsToEnd().stream().filter(it -> command.key().equals(it.key())))
                 .as("no other consumer gets it again")
                 .hasSize(1);
         var actions = mended.json().get("actions");
@@ -375,7 +375,9 @@ class DeadLetterIT {
     }
 
     private List<ConsumerRecord<String, byte[]>> recordsOf(RedeemCoupon command) {
-        return replies.records().stream().filter(it -> command.key().equals(it.key())).toList();
+        return replies.recordsToEnd().stream()
+                .filter(it -> command.key().equals(it.key()))
+                .toList();
     }
 
     private int effectsOf(RedeemCoupon command) {

@@ -32,7 +32,9 @@ import org.springframework.transaction.support.TransactionOperations;
 class DrainIT {
 
     private static final TestService.TopicNames TOPICS = new TestService.TopicNames("drain.");
-    private static final Duration DRAIN = Duration.ofSeconds(2);
+
+    /// The test has to make several requests within this time.
+    private static final Duration DRAIN = Duration.ofSeconds(5);
 
     /// Kafka would remove the consumer from its group only after this time.
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(45);
@@ -66,6 +68,7 @@ class DrainIT {
         var lock = new LockedEffect(service);
         try {
             slow = lock.awaitedBy(stranger);
+            await().until(() -> LockWaits.exist(service.getBean(JdbcClient.class)));
             end = CompletableFuture.runAsync(service::close, Thread::startVirtualThread);
             await().untilAsserted(
                             () -> assertThat(stranger.get(READINESS).status()).isEqualTo(503));

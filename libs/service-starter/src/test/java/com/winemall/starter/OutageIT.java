@@ -178,7 +178,7 @@ class OutageIT {
             database.open();
 
             replies.await(2, reply -> reply.orderId().equals(order));
-            assertThat(deadLetters.messages()).isEmpty();
+            assertThat(deadLetters.recordsToEnd()).isEmpty();
             assertThat(
                             jdbc.sql("select count(*) from effect where order_id = :id")
                                     .param("id", order.value())

@@ -174,7 +174,7 @@ class PollConsumerIT {
         commands.send(command);
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
-        assertThat(deadLetters.messages()).isEmpty();
+        assertThat(deadLetters.recordsToEnd()).isEmpty();
         assertThat(effectsOf(command.orderId())).isEqualTo(1);
     }
 
@@ -231,7 +231,7 @@ class PollConsumerIT {
 
         replies.await(reply -> reply.orderId().equals(command.orderId()));
         assertThat(strikes.get()).isEqualTo(6);
-        assertThat(deadLetters.messages()).isEmpty();
+        assertThat(deadLetters.recordsToEnd()).isEmpty();
     }
 
     @Test

@@ -435,7 +435,7 @@ class BounceIT {
                 : request.contentType(MediaType.APPLICATION_JSON).body(body).exchange();
     }
 
-    /// Sends SNS's test sentence.
+    /// Posts a message as SNS does, with the content type of plain text.
     private RestTestClient.ResponseSpec say(String words) {
         return http.post()
                 .uri("/api/ses/notifications")

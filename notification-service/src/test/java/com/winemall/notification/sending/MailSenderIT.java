@@ -85,14 +85,23 @@ class MailSenderIT {
         var settings = settings(Map.of("per-second", "10000"));
         var other = new TestEmailGateway();
         database.write(mails(500));
+        // One instance cannot hold all mails at once, so the other one gets some even if it starts
+        // late.
+        var gate = new CountDownLatch(1);
+        for (var each : List.of(gateway, other)) {
+            each.answer(_ -> {
+                open(gate);
+                return new SendResult.Sent("a");
+            });
+        }
 
         try (var _ = TestSender.start(database, gateway, settings);
                 var _ = TestSender.start(database, other, settings)) {
+            await().until(() -> !gateway.received().isEmpty() && !other.received().isEmpty());
+            gate.countDown();
             await().until(() -> database.count(MailStatus.SENT) == 500);
         }
 
-        assertThat(gateway.received()).isNotEmpty();
-        assertThat(other.received()).isNotEmpty();
         assertThat(timesSent(gateway, other))
                 .hasSize(500)
                 .allSatisfy((_, count) -> assertThat(count).isOne());
@@ -136,7 +145,7 @@ class MailSenderIT {
 
     @Test
     void a_mail_whose_instance_crashed_during_the_call_is_in_doubt() {
-        var settings = shortLease();
+        var settings = settings(Map.of());
         var mail = mailTo(database.customer("ko"));
         database.write(List.of(mail));
         gateway.answer(_ -> {
@@ -144,10 +153,12 @@ class MailSenderIT {
         });
 
         try (var sender = TestSender.start(database, gateway, settings)) {
+            await().dontCatchUncaughtExceptions().until(() -> gateway.received().size() == 1);
+            endLeases();
             await().dontCatchUncaughtExceptions()
                     .until(() -> database.summary(mail).status() == MailStatus.IN_DOUBT);
             await().dontCatchUncaughtExceptions()
-                    .during(settings.lease().multipliedBy(2))
+                    .during(Duration.ofMillis(300))
                     .until(() -> gateway.received().size() == 1);
 
             assertThat(sender.count("doubtful")).isEqualTo(1);
@@ -170,7 +181,7 @@ class MailSenderIT {
         try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
             await().until(() -> database.summary(mail).status() == MailStatus.IN_DOUBT);
             await().during(Duration.ofMillis(300)).until(() -> gateway.received().size() == 1);
-            assertThat(sender.count("doubtful")).isEqualTo(1);
+            await().until(() -> sender.count("doubtful") == 1);
             assertThat(database.summary(mail).lastError()).isEqualTo("no answer");
 
             gateway.answer(_ -> new SendResult.Sent("a"));
@@ -482,7 +493,7 @@ class MailSenderIT {
     void a_stopped_sender_finishes_what_it_has_claimed_and_can_be_started_again() {
         database.write(mails(200));
 
-        try (var _ = TestSender.start(database, gateway, settings(Map.of("per-second", "100")))) {
+        try (var _ = TestSender.start(database, gateway, settings(Map.of("per-second", "20")))) {
             await().until(() -> gateway.received().size() >= 10);
         }
 
@@ -500,10 +511,6 @@ class MailSenderIT {
         Map<String, String> all = new HashMap<>(Map.of("per-second", "1000"));
         all.putAll(named);
         return TestSettings.with(all);
-    }
-
-    private static MailSettings shortLease() {
-        return settings(Map.of("lease", "1s", "send-timeout", "100ms"));
     }
 
     private List<ClaimedMail> claim(MailSettings settings, int max) {

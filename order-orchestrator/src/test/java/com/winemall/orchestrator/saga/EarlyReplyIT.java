@@ -129,7 +129,7 @@ class EarlyReplyIT {
         assertThat(TestTopic.header(letter, "dlt_topic")).isEqualTo("orchestrator.replies");
         assertThat(TestTopic.header(letter, "dlt_reason"))
                 .contains("no saga for order " + never.orderId());
-        assertThat(kept()).isZero();
+        awaitNoneKept();
         mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
     }
 
@@ -143,7 +143,7 @@ class EarlyReplyIT {
         assertThat(sagasOf(orders))
                 .hasSize(orders.size())
                 .containsOnly(SagaState.ORDER_COMPLETED.name());
-        assertThat(kept()).isZero();
+        awaitNoneKept();
         assertThat(mall.deadLettersAbout(orders)).isZero();
         http.get()
                 .uri("/actuator/health/liveness")
@@ -160,6 +160,11 @@ class EarlyReplyIT {
                 .param("orders", SqlArrays.texts(orders, OrderPlaced::orderId))
                 .query(String.class)
                 .list();
+    }
+
+    /// The timer sends the replies before it commits their deletion.
+    private void awaitNoneKept() {
+        await().untilAsserted(() -> assertThat(kept()).isZero());
     }
 
     private int kept() {

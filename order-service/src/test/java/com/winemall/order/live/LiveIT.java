@@ -195,7 +195,7 @@ class LiveIT {
 
         var page = open();
 
-        page.awaitFrame("order", orders.getLast(), "PENDING");
+        orders.subList(2, 7).forEach(order -> page.awaitFrame("order", order, "PENDING"));
         assertThat(page.frames()).hasSize(5);
         assertThat(page.statuses("order", orders.get(1))).isEmpty();
     }

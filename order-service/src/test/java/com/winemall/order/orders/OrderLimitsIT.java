@@ -55,8 +55,9 @@ class OrderLimitsIT {
             var refused =
                     transaction.execute(_ -> {
                         lock(first);
+                        int pid = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
                         var here = CompletableFuture.supplyAsync(() -> refuse(placed), threads);
-                        await().until(this::somebodyWaits);
+                        await().until(() -> blocksAnotherSession(pid));
                         lock(second);
                         return here;
                     });
@@ -76,9 +77,10 @@ class OrderLimitsIT {
                 .list();
     }
 
-    private boolean somebodyWaits() {
+    private boolean blocksAnotherSession(int pid) {
         return jdbc.sql(
-                        "select exists (select from pg_locks where locktype = 'advisory' and not granted)")
+                        "select exists (select from pg_stat_activity where ? = any(pg_blocking_pids(pid)))")
+                .param(pid)
                 .query(Boolean.class)
                 .single();
     }

@@ -239,8 +239,10 @@ class ChangeReleaseIT {
         var start = Instant.now().minusSeconds(1);
         var inAnHour = start.plusSeconds(3_600);
         var shorter = merchant.opened(plan().startsAt(start).endsAt(inAnHour));
+        var longer = merchant.opened(plan().startsAt(start).endsAt(inAnHour));
+        // An opening can take seconds, so the early end is set only afterwards.
         var soon = Instant.now().plusSeconds(3);
-        var longer = merchant.opened(plan().startsAt(start).endsAt(soon));
+        merchant.endAt(longer, soon).expect(200);
 
         merchant.endAt(longer, inAnHour).expect(200);
         merchant.endAt(shorter, soon.plusSeconds(1)).expect(200);

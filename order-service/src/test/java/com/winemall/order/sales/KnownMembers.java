@@ -8,6 +8,8 @@ import com.winemall.starter.calls.api.DirectoryApi.Only;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -77,13 +79,14 @@ public final class KnownMembers implements Members, MemberDirectory {
 
     @Override
     public List<Member> withEmails(Collection<String> emails, String authorization) {
-        return members.stream()
-                .filter(it -> emails.stream().anyMatch(it.email()::equalsIgnoreCase))
-                .toList();
+        Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        wanted.addAll(emails);
+        return members.stream().filter(it -> wanted.contains(it.email())).toList();
     }
 
     @Override
     public List<Member> withIds(Collection<CustomerId> ids, String authorization) {
-        return members.stream().filter(it -> ids.contains(it.id())).toList();
+        var wanted = Set.copyOf(ids);
+        return members.stream().filter(it -> wanted.contains(it.id())).toList();
     }
 }

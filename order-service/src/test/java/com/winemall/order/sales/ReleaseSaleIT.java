@@ -31,6 +31,7 @@ import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Answer;
@@ -86,6 +87,7 @@ class ReleaseSaleIT {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     @Autowired private Housekeeping housekeeping;
+    @Autowired private PoolScripts scripts;
     private final JdbcClient jdbc;
     private final Counter liveReads;
     @AutoClose private final Shop shop;
@@ -430,27 +432,32 @@ class ReleaseSaleIT {
 
     @Test
     void arrivals_above_the_rate_get_a_ticket_of_the_waiting_room() {
-        var event = merchant.opened(plan().quantity(10).arrivalsPerSecond(1));
-        enter(event, newGuest()).expect(201);
-        var guest = newGuest();
+        var event = openedInRedis(plan().quantity(10).arrivalsPerSecond(1));
+        var guests = Stream.generate(this::newGuest).limit(6).toList();
 
-        var queued = enter(event, guest);
+        // A batch arrives within one moment, and its last customer has to wait for five seconds.
+        var replies = batch(guests.stream().map(it -> batched(event, it.token())).toList());
 
-        queued.expect(202);
-        assertThat(queued.text("outcome")).isEqualTo("QUEUED");
-        assertThat(queued.number("position")).isEqualTo(1);
-        assertThat(queued.number("retryAfter")).isEqualTo(1);
-        assertThat(queued.header("Retry-After")).isEqualTo("1");
-        var ticket = queued.text("ticket");
+        assertThat(replies)
+                .extracting(it -> it.at("/response/status").asInt())
+                .containsExactly(201, 202, 202, 202, 202, 202);
+        var next = JSON.readTree(replies.at("/1/response/body").asString());
+        assertThat(next.path("outcome").asString()).isEqualTo("QUEUED");
+        assertThat(next.path("position").asInt()).isEqualTo(1);
+        assertThat(next.path("retryAfter").asInt()).isEqualTo(1);
+        var guest = guests.getLast();
+        var ticket =
+                JSON.readTree(replies.at("/5/response/body").asString()).path("ticket").asString();
         assertThat(me(event, guest).text("ticket")).isEqualTo(ticket);
-        assertThat(enter(event, guest.with("Queue-Ticket", ticket)).text("outcome"))
-                .isEqualTo("QUEUED");
+        var queued = enter(event, guest.with("Queue-Ticket", ticket)).expect(202);
+        assertThat(queued.text("outcome")).isEqualTo("QUEUED");
+        assertThat(queued.header("Retry-After")).isEqualTo(queued.text("retryAfter"));
         assertThat(enter(event, newGuest().with("Queue-Ticket", ticket)).code())
                 .isEqualTo("INVALID_TICKET");
         assertThat(enter(event, guest.with("Queue-Ticket", "forged")).code())
                 .isEqualTo("INVALID_TICKET");
         await().until(() -> enter(event, guest.with("Queue-Ticket", ticket)).status() == 201);
-        assertThat(statistic(event, "queued")).isEqualTo(1);
+        assertThat(statistic(event, "queued")).isEqualTo(5);
     }
 
     // Opening and closing.
@@ -486,7 +493,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_batch_of_entries_gets_the_answers_of_single_ones_or_is_told_to_come_alone() {
-        var event = merchant.opened(plan().quantity(1));
+        var event = openedInRedis(plan().quantity(1));
         var unknown = new SaleId(UUID.randomUUID());
         var first = newGuest();
 
@@ -512,7 +519,7 @@ class ReleaseSaleIT {
 
     @Test
     void an_invalid_entry_of_a_batch_fails_alone_and_names_its_field() {
-        var event = merchant.opened(plan().quantity(1));
+        var event = openedInRedis(plan().quantity(1));
         var entries =
                 Stream.of(
                                 Map.of("body", "{\"quantity\":0}"),
@@ -569,7 +576,7 @@ class ReleaseSaleIT {
 
     @Test
     void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
-        var event = merchant.opened(plan().quantity(20));
+        var event = openedInRedis(plan().quantity(20));
         var crowd = Stream.generate(() -> batched(event, newGuest().token())).limit(20).toList();
 
         assertThat(batch(crowd))
@@ -580,7 +587,7 @@ class ReleaseSaleIT {
 
     @Test
     void an_entry_that_throws_fails_alone() {
-        var event = merchant.opened(plan().quantity(5));
+        var event = openedInRedis(plan().quantity(5));
         var unlucky = newGuest();
         jdbc.sql(
                         "alter table customer_order add constraint unlucky check (customer_id <> '%s')"
@@ -600,6 +607,13 @@ class ReleaseSaleIT {
             jdbc.sql("alter table customer_order drop constraint unlucky").update();
         }
         assertThat(awaitPlaced(3, event)).as("the entry is stored once it can be").hasSize(3);
+    }
+
+    /// A batch does not wait for a pool that Redis is still building, as a single request does.
+    private SaleId openedInRedis(SalePlanJson plan) {
+        var event = merchant.opened(plan);
+        await().until(() -> scripts.read(event.value()).state(), "OPEN"::equals);
+        return event;
     }
 
     private JsonNode batch(List<Map<String, Object>> entries) {
@@ -1509,6 +1523,8 @@ class ReleaseSaleIT {
                                 () -> admin.get("/api/events/" + event + "/audit"),
                                 it ->
                                         it.at("/redis/free").equals(it.at("/database/free"))
+                                                && it.at("/redis/held")
+                                                        .equals(it.at("/database/held"))
                                                 && it.at("/redis/withdrawn")
                                                         .equals(it.at("/database/withdrawn")));
         assertThat(audit.number("drift")).isZero();

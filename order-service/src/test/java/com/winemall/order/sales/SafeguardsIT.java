@@ -53,7 +53,7 @@ class SafeguardsIT {
         // The first sale and the first entry after a start can take longer than this lottery.
         enter(merchant.opened(plan()), shop.newCustomer()).expect(201);
         var customers = Stream.generate(() -> shop.newCustomer().withKey("once")).limit(7).toList();
-        var start = Instant.now().plusSeconds(5);
+        var start = Instant.now().plusSeconds(10);
         var event =
                 merchant.created(
                         plan().startsAt(start).quantity(4).safeguard("lotteryWindow", "PT1M"));

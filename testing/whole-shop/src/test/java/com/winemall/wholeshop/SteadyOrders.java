@@ -138,7 +138,7 @@ final class SteadyOrders implements AutoCloseable {
         }
     }
 
-    /// @return null if the order was not accepted
+    /// @return a missing node if the order was not accepted
     private JsonNode place(Customer customer, String key) {
         var headers = Map.of("Idempotency-Key", key, "Prefer", "wait=10");
         long began = System.nanoTime();
@@ -152,7 +152,7 @@ final class SteadyOrders implements AutoCloseable {
         return order;
     }
 
-    /// @return null if the request failed
+    /// @return a missing node if the request failed
     private JsonNode post(
             String path,
             Customer customer,

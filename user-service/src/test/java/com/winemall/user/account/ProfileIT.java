@@ -424,7 +424,7 @@ class ProfileIT {
     }
 
     @Test
-    void the_events_version_continues_after_a_restart() {
+    void the_event_about_leaving_has_the_next_version() {
         var member = api.aMember();
         api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer());
         clock.advance(Duration.ofSeconds(1));

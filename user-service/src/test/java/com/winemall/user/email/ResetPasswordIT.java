@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.test.StoredText;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @UserServiceTest
@@ -55,13 +57,16 @@ class ResetPasswordIT {
     }
 
     @Test
-    void an_unknown_address_gets_the_same_response_and_no_mail() {
+    void an_unknown_address_gets_the_same_response_and_no_mail(@Autowired JdbcClient jdbc) {
+        var address = Api.anAddress();
+
         var known = api.post("/api/auth/password-resets", Map.of("email", api.aMember().email()));
-        var unknown = api.post("/api/auth/password-resets", Map.of("email", Api.anAddress()));
+        var unknown = api.post("/api/auth/password-resets", Map.of("email", address));
 
         assertThat(known.status()).isEqualTo(202);
         assertThat(unknown.status()).isEqualTo(202);
         assertThat(unknown.body()).isEqualTo(known.body());
+        assertThat(StoredText.tablesWith(address, jdbc)).as("no link is stored").isEmpty();
     }
 
     @Test

@@ -4,7 +4,6 @@ import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -12,6 +11,7 @@ import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.WatchedEncoder;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -34,6 +34,7 @@ class LoadTestIT {
     @Test
     void members_are_created_with_one_hash_and_tokens_valid_for_an_hour() {
         var administrator = bearer(api.administratorToken());
+        var ids = new HashSet<String>();
         try (var events = TestTopic.open(Topics.USER_EVENTS)) {
 
             int hashes =
@@ -43,6 +44,7 @@ class LoadTestIT {
 
                         assertThat(created.status()).isEqualTo(201);
                         assertThat(created.json()).hasSize(41);
+                        ids.addAll(created.json().findValuesAsString("id"));
                         var last = created.json().get(40);
                         assertThat(last.propertyNames())
                                 .containsExactlyInAnyOrder(
@@ -64,7 +66,9 @@ class LoadTestIT {
                                 .isEqualTo("401 UNAUTHENTICATED");
                     });
 
-            var registered = events.await(41, LoadTestIT::isLoadTest);
+            var registered =
+                    events.await(
+                            41, it -> it instanceof CustomerRegistered && ids.contains(it.key()));
             assertThat(hashes).isEqualTo(1);
             assertThat(
                             registered.stream()
@@ -110,10 +114,5 @@ class LoadTestIT {
 
         assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo("count");
-    }
-
-    private static boolean isLoadTest(UserEvent event) {
-        return event instanceof CustomerRegistered registered
-                && registered.email().startsWith("customer-");
     }
 }

@@ -204,7 +204,6 @@ class SecondFactorIT {
         assertThat(api.isRevoked(account.accessToken())).isTrue();
     }
 
-    @Tag("slow")
     @Test
     void a_passkey_replaces_the_code_only_if_a_code_was_shown_for_it() {
         var member = api.confirmed(api.aMember());

@@ -20,13 +20,12 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 @NeedsBackends
 @Tag("nightly")
@@ -148,8 +147,11 @@ class SigningKeyStoreIT {
     private static JdbcClient freshDatabase() {
         var database =
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
-        new ResourceDatabasePopulator(new ClassPathResource("db/migration/V1__schema.sql"))
-                .execute(database);
+        Flyway.configure()
+                .dataSource(database)
+                .locations("classpath:db/migration")
+                .load()
+                .migrate();
         return JdbcClient.create(database);
     }
 

@@ -188,7 +188,7 @@ class GroupCommitTest {
         firstMayGoOn.countDown();
 
         stopping.join();
-        assertThat(first).isCompletedWithValue("done first");
+        assertThat(first.join()).isEqualTo("done first");
         assertThat(accepted).extracting(CompletableFuture::join).containsExactly(done("ab"));
         assertThatThrownBy(() -> commits.commit("later still")).isInstanceOf(Overloaded.class);
     }

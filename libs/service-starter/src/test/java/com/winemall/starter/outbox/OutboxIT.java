@@ -122,10 +122,14 @@ class OutboxIT {
 
     @Test
     void nothing_can_be_added_outside_a_transaction() {
-        assertThatThrownBy(() -> outbox.add(outgoing(aMessage())))
+        var message = aMessage();
+
+        assertThatThrownBy(() -> outbox.add(outgoing(message)))
                 .isInstanceOf(IllegalTransactionStateException.class);
 
-        assertThat(rows()).isZero();
+        // The sent rows of other tests may still wait for their deletion.
+        assertThat(jdbc.sql("select message_key from outbox").query(String.class).list())
+                .doesNotContain(message.key());
     }
 
     @Test

@@ -71,6 +71,9 @@ class OutboxOutageIT {
     private final TransactionTemplate transaction =
             new TransactionTemplate(new JdbcTransactionManager(database));
     private final MessageCodec codec = new MessageCodec("test-service");
+
+    /// Without a broker or a topic, sending fails after `max.block.ms`. The other timeouts only
+    /// apply to a running broker, which may be slow.
     private final DefaultKafkaProducerFactory<String, byte[]> producers =
             new DefaultKafkaProducerFactory<>(
                     Map.of(
@@ -79,15 +82,16 @@ class OutboxOutageIT {
                             "max.block.ms",
                             300,
                             "request.timeout.ms",
-                            500,
+                            5_000,
                             "delivery.timeout.ms",
-                            1000,
+                            20_000,
                             "linger.ms",
                             5,
                             "reconnect.backoff.ms",
                             200),
                     new StringSerializer(),
                     new ByteArraySerializer());
+
     private final MessagePublisher publisher =
             new MessagePublisher(
                     new KafkaTemplate<>(producers),
@@ -109,18 +113,18 @@ class OutboxOutageIT {
         var messages = messages(2);
         try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
             createTopic();
-            rush.observe(100, Duration.ofSeconds(3));
+            rush.observe(100, Rush.DELAY_MAX);
             transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
             jdbc.sql(
                             "update outbox set leased_until = leased_until - interval '46 s' where message_id = :id")
                     .param("id", messages.getFirst().id())
                     .update();
 
-            rush.observe(100, Duration.ofSeconds(3));
             assertThat(sender.sweep()).as("the one that has waited too long").isOne();
             var idle = new OutboxSender(table, publisher, limits(100, 100), new Rush());
             assertThat(idle.sweep()).as("by an instance without a crowd").isZero();
-            await().atMost(TIMEOUT).until(() -> !rush.isOn());
+            // A last crowd that lasts no time ends the rush.
+            rush.observe(100, Duration.ZERO);
             assertThat(sender.sweep()).isOne();
 
             assertThat(idsOnTheTopic())
@@ -324,7 +328,7 @@ class OutboxOutageIT {
         } catch (ExecutionException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        // The producer's timeouts are too short for the first answer of a new broker.
+        // The producer's `max.block.ms` is too short for the first answer of a new broker.
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> !new KafkaTemplate<>(producers).partitionsFor(TOPIC).isEmpty());

@@ -185,10 +185,11 @@ class PollIT {
         mall.publish(mall.authorized(order));
         mall.publish(mall.cancelRequest(unknown));
         var next = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
+        // If the reply overtook the authorisation, the authorisation would be valid.
+        await().pollInSameThread().until(() -> !mall.deadEvents(order.key()).isEmpty());
         mall.reply(mall.reserved(order));
 
         mall.awaitOutcome(order, OrderCompleted.class);
-        await().pollInSameThread().until(() -> !mall.deadEvents(order.key()).isEmpty());
         await().pollInSameThread().until(() -> !mall.deadEvents(unknown.key()).isEmpty());
         assertThat(reason(mall.deadEvents(order.key()).getFirst()))
                 .isEqualTo(order.orderId() + " cannot be paid in CHECK_STOCK");

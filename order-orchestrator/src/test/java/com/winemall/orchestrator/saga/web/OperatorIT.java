@@ -176,12 +176,13 @@ class OperatorIT {
         assertThat(inAll(summary, "/minutes", "outOfStock"))
                 .isEqualTo(inAll(before, "/minutes", "outOfStock") + 1);
         // The number of open sagas is reused for a while, so an earlier answer may be outdated.
-        long open =
-                jdbc.sql("select count(*) from saga where ended_at is null")
-                        .query(Long.class)
-                        .single();
-        assertThat(open).isPositive();
-        await().untilAsserted(() -> assertThat(inAll(summary(), "/open", "sagas")).isEqualTo(open));
+        await().untilAsserted(() -> {
+            long open =
+                    jdbc.sql("select count(*) from saga where ended_at is null")
+                            .query(Long.class)
+                            .single();
+            assertThat(inAll(summary(), "/open", "sagas")).isPositive().isEqualTo(open);
+        });
     }
 
     private static long inAll(JsonNode summary, String list, String field) {
@@ -409,9 +410,13 @@ class OperatorIT {
                     assertThat(saga(order).get("stuckReason").asString())
                             .matches(".*; sent 2 times.*; \\d+ commands unread"));
 
-            products.catchesUp();
-            await().untilAsserted(() ->
-                    assertThat(saga(order).get("stuckReason").asString()).doesNotContain("unread"));
+            // The sagas of other tests may still be sending their commands again.
+            await().pollInSameThread()
+                    .untilAsserted(() -> {
+                        products.catchesUp();
+                        assertThat(saga(order).get("stuckReason").asString())
+                                .doesNotContain("unread");
+                    });
         }
     }
 

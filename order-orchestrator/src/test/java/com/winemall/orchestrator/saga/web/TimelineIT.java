@@ -15,6 +15,7 @@ import static com.winemall.orchestrator.OtherServices.released;
 import static com.winemall.orchestrator.OtherServices.returned;
 import static com.winemall.orchestrator.OtherServices.someone;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
@@ -56,6 +57,8 @@ import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.LogEntry;
+import com.winemall.orchestrator.saga.SagaHandler;
+import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.settings.ShopCurrency;
@@ -68,6 +71,8 @@ import java.util.Currency;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -641,15 +646,19 @@ class TimelineIT {
     }
 
     @Test
-    void a_request_that_is_faster_than_the_first_event_waits_for_the_saga() {
-        // The request waits only three seconds, so the consumer must have its partitions by then.
+    void a_request_that_is_faster_than_the_first_event_waits_for_the_saga(
+            @Autowired SagaHandler handler) {
+        // The request waits only three seconds. So the handler is warmed up, and gets the event
+        // without Kafka.
         mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var order = mall.anOrder();
         var asked =
                 CompletableFuture.supplyAsync(
                         () -> get(order.orderId(), TestTokens.customer(order.customerId())));
+        assertThatThrownBy(() -> asked.get(300, TimeUnit.MILLISECONDS))
+                .isInstanceOf(TimeoutException.class);
 
-        mall.publish(order);
+        handler.handle(List.of(new EventReceived(order)));
 
         asked.join().expectStatus().isOk();
     }

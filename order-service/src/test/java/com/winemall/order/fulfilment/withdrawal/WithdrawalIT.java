@@ -228,10 +228,11 @@ class WithdrawalIT {
         assertThat(request(order, ALMAVIVA, 3).code()).isEqualTo("NOT_WITHDRAWABLE");
         request(order, ALMAVIVA, 2).expect(201);
         assertThat(request(order, ALMAVIVA, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
+        // The short holidays of other tests can add one day to the period.
+        receivedDaysAgo(order, 9);
+        assertThat(request(order, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
         receivedDaysAgo(order, 7);
         request(order, BAROLO, 1).expect(201);
-        receivedDaysAgo(order, 8);
-        assertThat(request(order, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
         assertThat(shop.get(order, "/withdrawals").at("/withdrawals")).hasSize(2);
         assertThat(shop.get(order, "/withdrawals").text("until")).endsWith("T15:00:00Z");
     }

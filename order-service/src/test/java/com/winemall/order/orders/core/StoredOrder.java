@@ -83,7 +83,6 @@ public final class StoredOrder {
 
     Instant now = NOON;
     PaymentMode mode = WON;
-    ConsumerLaw law = LAW;
     Vat vat = new Vat(null);
     FulfilmentSettings fulfilment =
             new FulfilmentSettings(
@@ -243,7 +242,7 @@ public final class StoredOrder {
 
     /// One transaction that has locked another order, too.
     <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
-        var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, law, vat);
+        var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, LAW, vat);
         if (!order.isPlaced()) {
             order.agree(settings.conditions(order.fulfilment()));
         }

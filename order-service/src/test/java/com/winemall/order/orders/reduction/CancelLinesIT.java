@@ -18,7 +18,6 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,11 +37,6 @@ class CancelLinesIT {
         this.jdbc = jdbc;
         this.provider = provider;
         this.shop = new Shop(port);
-    }
-
-    @AfterEach
-    void bring_the_provider_back() {
-        provider.down(false);
     }
 
     @Test

@@ -139,7 +139,7 @@ class PortOneProviderTest {
     }
 
     @Test
-    void a_gateway_that_fails_does() {
+    void failures_of_a_gateway_open_the_circuit_breaker() {
         portOne.answer(CONFIRM, 502, "<html>");
 
         var answers = IntStream.range(0, 11).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
@@ -167,7 +167,7 @@ class PortOneProviderTest {
     @Test
     void a_lost_answer_is_unknown_and_so_is_a_call_under_way() {
         portOne.keepSilent(CONFIRM);
-        var impatient = provider("store-1", Duration.ofMillis(200));
+        var impatient = provider("store-1", Duration.ofSeconds(1));
         assertThat(impatient.authorize(CHARGE, TOKEN)).isInstanceOf(Unknown.class);
         assertThat(portOne.requests()).hasSize(1);
 

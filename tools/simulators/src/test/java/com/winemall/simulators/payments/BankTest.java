@@ -1,13 +1,15 @@
 package com.winemall.simulators.payments;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.simulators.TestSimulator;
 import com.winemall.simulators.TestSimulator.Reply;
 import com.winemall.simulators.TestSubscriber;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +44,7 @@ class BankTest {
     }
 
     @Test
-    void a_pending_refund_fails_and_the_shop_is_told() throws InterruptedException {
+    void a_pending_refund_fails_and_the_shop_is_told() {
         paidWith("tok_refund_pending");
         assertThat(refund("r-1").body().at("/aftermath/refunds/0/status").asString())
                 .isEqualTo("PENDING");
@@ -51,8 +53,14 @@ class BankTest {
 
         assertThat(failed.at("/aftermath/refunds/0/status").asString()).isEqualTo("FAILED");
         assertThat(failed.path("refunded").asLong()).isZero();
-        assertThat(shop.messages().poll(30, TimeUnit.SECONDS).body())
-                .contains("payment.changed", "o-1");
+        // The other tests cause notifications with the same body, so this one is found by its id.
+        var id = "o-1-" + Instant.parse(failed.path("updatedAt").asString()).toEpochMilli();
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() ->
+                        assertThat(shop.messages())
+                                .filteredOn(it -> id.equals(it.headers().getFirst("webhook-id")))
+                                .anySatisfy(it ->
+                                        assertThat(it.body()).contains("payment.changed", "o-1")));
         assertThat(bank("/last-refund", "SUCCEEDED").code()).isEqualTo("NO_REFUND");
     }
 
