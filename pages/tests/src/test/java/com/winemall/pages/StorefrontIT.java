@@ -503,6 +503,8 @@ class StorefrontIT {
         logIn(page);
         page.navigate(address + "/events/open");
         button(page, "Order one bottle").click();
+        // The order's panel grows when the order is accepted, which moves the form under a click.
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
 
         page.getByText("Would you like more bottles?").click();
         page.getByLabel("Extra bottles").fill("3");
