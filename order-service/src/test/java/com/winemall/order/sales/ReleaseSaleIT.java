@@ -1323,6 +1323,7 @@ class ReleaseSaleIT {
     // Several instances.
 
     @Test
+    @Tag("nightly")
     void two_instances_admit_from_one_pool(@Autowired Environment settings) {
         try (var another = new AnotherInstance(settings, Map.of())) {
             var event =

@@ -48,6 +48,7 @@ class SafeguardsIT {
     }
 
     @Test
+    @Tag("nightly")
     void a_lottery_follows_the_secret_whose_hash_was_announced(@TempDir Path directory)
             throws Exception {
         // The first sale and the first entry after a start can take longer than this lottery.

@@ -62,6 +62,7 @@ class BuyingIT {
     }
 
     @Test
+    @Tag("nightly")
     void an_administrator_kills_the_payment_provider_while_customers_buy(Page page) {
         page.navigate(SHOP + "/console");
         page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);

@@ -29,6 +29,7 @@ class ReleaseIT {
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
     @Test
+    @Tag("nightly")
     void a_release_keeps_its_bottles_until_it_is_called_off() {
         var wine = new Offers(MALL.client(), MALL.admin()).wine("Kept", 0);
         var product = "/api/products/" + wine;
