@@ -5,13 +5,12 @@ import com.winemall.gateway.ratelimit.Budgets;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.Disposable;
@@ -24,7 +23,7 @@ import reactor.netty.resources.LoopResources;
 /// the processors are busy, entries that wait, and reading requests that pile up behind slow
 /// services.
 @Component
-public class Load {
+public class Load implements SmartLifecycle {
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
 
@@ -42,7 +41,7 @@ public class Load {
     private final long[] lagsNanos = new long[PROBES];
     private int probes;
     private volatile long lagNanos;
-    private Disposable probing = Disposables.disposed();
+    private volatile Disposable probing = Disposables.disposed();
 
     Load(Budgets budgets, MeterRegistry meters) {
         requests = budgets.create("load", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
@@ -87,8 +86,8 @@ public class Load {
     }
 
     /// Probes the event loops in turn. The next probe is sent only after the previous one has run.
-    @PostConstruct
-    void start() {
+    @Override
+    public void start() {
         var loops = HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE);
         probing =
                 Mono.delay(PROBE_INTERVAL)
@@ -108,8 +107,19 @@ public class Load {
         lagNanos = Arrays.stream(lagsNanos).min().orElseThrow();
     }
 
-    @PreDestroy
-    void stop() {
+    @Override
+    public void stop() {
         probing.dispose();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !probing.isDisposed();
+    }
+
+    /// Stops before Spring ends the event loops in phase 0, which would reject the next probe.
+    @Override
+    public int getPhase() {
+        return 1;
     }
 }
