@@ -15,13 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Stops new orders, entries and payments while a database that they rely on has an open rewind
 /// (ADR 68). The state is kept in memory, so that checking it costs an order no query.
 @Component
-public class RewindGate {
+public class RewindGate implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(RewindGate.class);
     static final String ORDERS = "order-service";
@@ -34,6 +35,7 @@ public class RewindGate {
     private final Map<String, RewindState> others = new ConcurrentHashMap<>();
     private volatile boolean isFailing;
     private volatile boolean hasReadOthers;
+    private volatile boolean isRunning;
 
     RewindGate(Rewinds own, PublishedMarks published) {
         this.own = own;
@@ -88,7 +90,7 @@ public class RewindGate {
 
     /// A service that has published nothing keeps its last state, so that an emptied Kafka does not
     /// open the gate.
-    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
+    @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
     void readOthers() {
         try {
             others.putAll(published.rewindsOf(List.of(PRODUCTS, SAGAS, COUPONS)));
@@ -102,5 +104,30 @@ public class RewindGate {
             }
             isFailing = true;
         }
+    }
+
+    /// The service also starts while Kafka is down. It then lets no order leave until Kafka is
+    /// back.
+    @Override
+    public void start() {
+        readOthers();
+        isRunning = true;
+    }
+
+    @Override
+    public void stop() {
+        isRunning = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return isRunning;
+    }
+
+    /// Starts before the web server. Otherwise the first requests of an instance could buy during a
+    /// rewind, and would be refused a hand-over although there is none.
+    @Override
+    public int getPhase() {
+        return 0;
     }
 }

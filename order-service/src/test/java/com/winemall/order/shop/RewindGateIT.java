@@ -16,6 +16,8 @@ import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.payments.reconciliation.Reconciliation;
 import com.winemall.starter.database.ServerClock;
+import com.winemall.starter.rewind.PublishedMarks;
+import com.winemall.starter.rewind.Rewinds;
 import com.winemall.test.Backends;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -217,6 +220,26 @@ class RewindGateIT {
         early.assertProblem(409, "SHIPPING_STOPPED");
         ship(order).expect(200);
         publish("product-service", false);
+    }
+
+    @Test
+    void a_new_instance_knows_the_rewinds_of_other_services_before_its_first_request(
+            @Autowired Rewinds own, @Autowired PublishedMarks published) throws Exception {
+        var starting = new RewindGate(own, published);
+        publish("product-service", true);
+        try {
+            starting.start();
+
+            assertThat(starting.isSellingStopped()).isTrue();
+            assertThat(starting.mayHaveUnnoticedLoss()).isFalse();
+            assertThat(starting.getPhase())
+                    .isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
+            // The running gate has to see the rewind begin, or it might see it only in the next
+            // test.
+            await().until(gate::isSellingStopped);
+        } finally {
+            publish("product-service", false);
+        }
     }
 
     @Test
