@@ -28,6 +28,18 @@ record BoxOfGoods(Place place, List<Goods> orders) {
 
     /// The shop asks for no second payment, so giving up paid bottles never makes a box dearer.
     long lowestPrice() {
+        return withFewerGivenUp().mapToLong(this::priceInsteadOfThis).min().orElseThrow();
+    }
+
+    /// Returns whether more of the paid bottles may cost less than the kept ones. If they cost
+    /// about the same, the shop's rounding of the discount decides that.
+    boolean mayBeCheaperWithMore() {
+        return withFewerGivenUp()
+                .filter(it -> !it.all(Goods::kept).equals(all(Goods::kept)))
+                .anyMatch(it -> priceInsteadOfThis(it) < price() + MerchantLaws.ROUNDING);
+    }
+
+    private Stream<BoxOfGoods> withFewerGivenUp() {
         var boxes = List.of(new BoxOfGoods(place, List.of()));
         for (var goods : orders) {
             boxes =
@@ -35,10 +47,11 @@ record BoxOfGoods(Place place, List<Goods> orders) {
                             .flatMap(it -> goods.withFewerGivenUp().stream().map(it::with))
                             .toList();
         }
-        return boxes.stream()
-                .mapToLong(it -> it.wines() + Math.min(it.delivery(), delivery()))
-                .min()
-                .orElseThrow();
+        return boxes.stream();
+    }
+
+    private long priceInsteadOfThis(BoxOfGoods other) {
+        return other.wines() + Math.min(other.delivery(), delivery());
     }
 
     long sum(ToLongFunction<OrderNotes> amount) {

@@ -59,7 +59,7 @@ final class MerchantLaws {
             "A ballot gives a customer no more than the last entry asked for and the merchant allows.";
 
     /// Each split of a discount may move a won from one bottle to another.
-    private static final long ROUNDING = 20;
+    static final long ROUNDING = 20;
 
     /// The seconds that the actions themselves take are not counted as time to act.
     private static final Duration SLACK = Duration.ofHours(1);

@@ -19,7 +19,7 @@ final class TwinHistory {
 
     TwinHistory(BoxOfGoods box) {
         // Only a customer who has paid can be spared a second payment.
-        boolean isSpared = box.lowestPrice() < box.price();
+        boolean isSpared = box.mayBeCheaperWithMore();
         Map<OrderNotes, Goods> ends = new LinkedHashMap<>();
         for (var goods : inAnotherSequence(box.orders())) {
             ends.put(
