@@ -3,6 +3,7 @@ package com.winemall.order.sales;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.sales.SalePlanJson.plan;
+import static java.util.Collections.frequency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,8 +35,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
@@ -66,8 +67,7 @@ class ReplicatedPostgresIT {
 
     private static final Duration TARGET = Duration.ofSeconds(15);
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final int ROUNDS = 5;
-    private static final int COMMITS_PER_WRITER = 60;
+    private static final int WRITERS = 4;
 
     @Autowired private ReplicatedPostgres postgres;
     @Autowired private OrderBatches batches;
@@ -88,26 +88,17 @@ class ReplicatedPostgresIT {
 
     /// Each commit stores the outcome of one order, of which all instances are notified.
     @Test
-    void four_writers_commit_three_times_as_often_as_one() {
-        // These rounds only warm the JVM up.
-        IntStream.range(0, 2 * ROUNDS).forEach(_ -> commitsPerSecond(4, () -> {}));
-        postgres.delayReplica(Duration.ofMillis(10));
+    void commits_of_orders_wait_for_the_replica_together() {
+        assertThat(commitsWaitingForReplica(() -> {})).isEqualTo(WRITERS);
+    }
 
-        // The best round counts, because other work on the machine can only slow a round down.
-        double one = 0;
-        double four = 0;
-        for (int round = 0; round < ROUNDS; round++) {
-            one = Math.max(one, commitsPerSecond(1, () -> {}));
-            four = Math.max(four, commitsPerSecond(4, () -> {}));
-        }
-        double serial =
-                commitsPerSecond(
-                        4, () -> notifications.sendWithCommit("unheard", List.of("changed")));
+    /// This is why the changes of orders are announced only after their commit (ADR 10).
+    @Test
+    void commits_with_a_notification_wait_for_the_replica_one_after_the_other() {
+        Runnable notify = () -> notifications.sendWithCommit("unheard", List.of("changed"));
 
-        System.out.printf(
-                "commits a second with a replica 10 ms away: one writer %.0f, four %.0f (%.1f times), four with NOTIFY in the transaction %.0f%n",
-                one, four, four / one, serial);
-        assertThat(four).isGreaterThanOrEqualTo(3 * one);
+        // The one that waits for the replica may be a heartbeat of the service.
+        assertThat(commitsWaitingForReplica(notify)).isLessThanOrEqualTo(1);
     }
 
     @Test
@@ -158,30 +149,50 @@ class ReplicatedPostgresIT {
                 .isZero();
     }
 
-    private double commitsPerSecond(int writers, Runnable alsoInTransaction) {
-        var orders =
-                Stream.generate(this::newOrder).limit((long) writers * COMMITS_PER_WRITER).toList();
+    /// Lets all writers commit while the replica is cut off, and counts those that wait for it. The
+    /// others wait for the lock of `NOTIFY`, whose wait event is `object`.
+    private int commitsWaitingForReplica(Runnable alsoInTransaction) {
+        var orders = Stream.generate(this::newOrder).limit(WRITERS).toList();
         batches.place(orders);
-        await().until(() ->
-                jdbc.sql("select count(*) from outbox").query(Long.class).single() == 0);
-        long began = System.nanoTime();
-        atOnce(
-                writers,
-                writer -> {
-                    for (int i = writer; i < orders.size(); i += writers) {
-                        var id = orders.get(i).id();
-                        batches.changeAll(
-                                Set.of(id),
-                                batch -> {
-                                    batch.get(id)
-                                            .apply(Shop.completed(id, 0, 0, Duration.ofHours(1)));
-                                    assertThat(batch.visiblyChangedOrders()).hasSize(1);
-                                    alsoInTransaction.run();
-                                });
-                    }
-                    return writer;
+        Queue<Integer> sessions = new ConcurrentLinkedQueue<>();
+        var disconnected =
+                new CompletableFuture<Void>().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        Runnable beforeCommit =
+                () -> {
+                    alsoInTransaction.run();
+                    sessions.add(jdbc.sql("select pg_backend_pid()").query(Integer.class).single());
+                    disconnected.join();
+                };
+        var writers =
+                inBackground(
+                        () -> atOnce(WRITERS, i -> complete(orders.get(i).id(), beforeCommit)));
+        await().atMost(TIMEOUT).until(() -> sessions.size() == WRITERS);
+
+        postgres.disconnectReplica();
+        try {
+            disconnected.complete(null);
+            var waits =
+                    await().until(
+                                    () -> postgres.waitEventsOf(sessions),
+                                    it ->
+                                            frequency(it, "SyncRep") + frequency(it, "object")
+                                                    == WRITERS);
+            return frequency(waits, "SyncRep");
+        } finally {
+            postgres.reconnectReplica();
+            writers.join();
+        }
+    }
+
+    private OrderId complete(OrderId id, Runnable beforeCommit) {
+        batches.changeAll(
+                Set.of(id),
+                batch -> {
+                    batch.get(id).apply(Shop.completed(id, 0, 0, Duration.ofHours(1)));
+                    assertThat(batch.visiblyChangedOrders()).hasSize(1);
+                    beforeCommit.run();
                 });
-        return orders.size() * 1e9 / (System.nanoTime() - began);
+        return id;
     }
 
     private Order newOrder() {

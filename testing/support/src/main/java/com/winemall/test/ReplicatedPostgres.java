@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -57,7 +58,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 "primary_conninfo = 'host=127.0.0.1 port=%d user=postgres'"
                         .formatted(replication.port()));
         replica = startServer("replica");
-        awaitTrue(primary, "exists (select from pg_stat_replication where sync_state = 'sync')");
+        awaitReplica();
     }
 
     public static ReplicatedPostgres start() {
@@ -96,8 +97,27 @@ public final class ReplicatedPostgres implements AutoCloseable {
         return entrance;
     }
 
-    public void delayReplica(Duration roundTrip) {
-        replication.delay(roundTrip.dividedBy(2));
+    /// Cuts the replica off, so that each commit waits until [#reconnectReplica].
+    public void disconnectReplica() {
+        replication.shut();
+    }
+
+    /// Returns when the replica confirms commits again.
+    public void reconnectReplica() {
+        replication.open();
+        awaitReplica();
+    }
+
+    /// Returns the `wait_event` of those of the primary's sessions that wait for anything.
+    ///
+    /// @param sessions their process ids
+    public List<String> waitEventsOf(Collection<Integer> sessions) {
+        return jdbc(primary)
+                .sql(
+                        "select wait_event from pg_stat_activity where pid in (:sessions) and wait_event is not null")
+                .param("sessions", sessions)
+                .query((row, _) -> row.getString(1))
+                .list();
     }
 
     /// From now on the primary confirms commits that the replica does not get.
@@ -162,6 +182,10 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 directory.resolve(name),
                 FreePorts.one(),
                 directory.resolve(name + ".log"));
+    }
+
+    private void awaitReplica() {
+        awaitTrue(primary, "exists (select from pg_stat_replication where sync_state = 'sync')");
     }
 
     private static void awaitTrue(PostgresServer server, String condition) {
