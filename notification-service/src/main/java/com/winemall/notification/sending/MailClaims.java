@@ -35,13 +35,17 @@ class MailClaims {
     /// until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
+    /// The kinds that tell a customer whether and where to collect an order, as an SQL list.
+    private static final String BEFORE_PICKUP =
+            "'ORDER_READY', 'READINESS_WITHDRAWN', 'STORE_MOVED'";
+
     /// The SQL condition that the mail `later` makes the mail `earlier` obsolete. The end of a
-    /// queue outdates the mail about a place in it, and a sale cancellation outdates the mails
-    /// about that sale.
+    /// queue outdates the mail about a place in it, a sale cancellation outdates the mails about
+    /// that sale, and a hand-over outdates the mails about how to collect that order.
     ///
-    /// The causes of these mails begin with the id of the sale or campaign and a slash. A customer
-    /// whom the queue of a release has passed over can join it again, so that end outdates only the
-    /// mail with the same cause. The queue of a campaign ends for good.
+    /// The causes of these mails begin with the id of the sale, campaign or order. A customer whom
+    /// the queue of a release has passed over can join it again, so that end outdates only the mail
+    /// with the same cause. The queue of a campaign ends for good.
     private static final String LATER_OUTDATES_EARLIER =
             """
             later.customer_id = earlier.customer_id
@@ -54,9 +58,12 @@ class MailClaims {
                     when 'QUEUE_CLOSED'
                     then earlier.kind = 'QUEUE_JOINED'
                          and (later.cause = earlier.cause or later.facts ->> 'forCoupon' = 'true')
+                    when 'ORDER_COLLECTED'
+                    then earlier.kind in (%s)
                     else false
                 end
-            """;
+            """
+                    .formatted(BEFORE_PICKUP);
 
     private final JdbcClient jdbc;
     private final MailSettings settings;
@@ -128,7 +135,7 @@ class MailClaims {
                                    c.unconfirmed,
                                    case when c.has_left then 'RECIPIENT_LEFT'
                                         when m.expires_at <= now() or %4$s then 'WITHDRAWN'
-                                        when m.cause like '%%/queue/%%'
+                                        when (m.cause like '%%/queue/%%' or m.kind in (%5$s))
                                              and exists (select 1
                                                          from mail earlier, mail later
                                                          where earlier.id = m.id and %1$s)
@@ -151,7 +158,7 @@ class MailClaims {
                               and m.handed_at is null
                               and m.priority in (%2$s) and m.due_at <= now()
                               and m.kind = any(:kinds::text[])
-                              and (m.kind not in ('EVENT_CALLED_OFF', 'QUEUE_CLOSED')
+                              and (m.kind not in ('EVENT_CALLED_OFF', 'QUEUE_CLOSED', 'ORDER_COLLECTED')
                                    or not exists (select 1
                                                   from mail earlier, mail later
                                                   where later.id = m.id
@@ -185,7 +192,8 @@ class MailClaims {
                                         LATER_OUTDATES_EARLIER,
                                         MailPriority.RANKS,
                                         MailRetention.WITHOUT_ADDRESS,
-                                        OrderReminders.isSettled("m", "m.sent_count")))
+                                        OrderReminders.isSettled("m", "m.sent_count"),
+                                        BEFORE_PICKUP))
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
                 .param("offers", texts(MailKind.OFFERS, kind -> kind))

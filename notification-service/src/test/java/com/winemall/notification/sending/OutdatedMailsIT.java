@@ -3,8 +3,11 @@ package com.winemall.notification.sending;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.mail.Addressee;
@@ -18,9 +21,10 @@ import com.winemall.test.NeedsBackends;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The mails about a queue never reach a customer in an order that misleads.
+/// The mails about a queue or a pick-up never reach a customer in an order that misleads.
 @NeedsBackends
 class OutdatedMailsIT {
 
@@ -37,6 +41,12 @@ class OutdatedMailsIT {
                     "noon/queue/0",
                     customer,
                     new OfferMail.SaleCalledOff("Noon", "Corked.", null, false));
+    private final Mail ready = ready(SomeMails.ORDER);
+    private final Mail collected =
+            mail(
+                    SomeMails.ORDER.toString(),
+                    customer,
+                    new FulfilmentMail.OrderCollected(SomeMails.ORDER, SomeMails.DUE));
 
     @Test
     void a_place_that_is_reported_after_the_call_off_is_withdrawn() {
@@ -125,6 +135,39 @@ class OutdatedMailsIT {
         database.write(List.of(calledOff, otherSale, otherCustomer));
 
         assertThat(claim()).hasSize(3);
+    }
+
+    @Test
+    void a_pick_up_code_that_is_reported_after_the_hand_over_of_its_order_is_withdrawn() {
+        var otherOrder = ready(new OrderId(UUID.randomUUID()));
+        database.write(List.of(collected));
+        finish(claim(), new SendResult.Sent("1"));
+
+        database.write(List.of(ready, otherOrder));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(otherOrder.id());
+        assertThat(database.summary(ready).status()).isEqualTo(MailStatus.WITHDRAWN);
+    }
+
+    @Test
+    void a_hand_over_waits_while_the_pick_up_code_is_being_sent() {
+        database.write(List.of(ready));
+        var underWay = claim();
+        database.write(List.of(collected));
+        assertThat(claim()).isEmpty();
+
+        finish(underWay, new SendResult.Sent("1"));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(collected.id());
+    }
+
+    private Mail ready(OrderId order) {
+        var store = LocalizedText.of("Seoul");
+        return mail(
+                order + "/6",
+                customer,
+                new FulfilmentMail.OrderReady(
+                        order, "123456", store, store, store, SomeMails.DUE, false, false));
     }
 
     private Mail joined(String cause, CustomerId to) {
