@@ -6,6 +6,7 @@ import com.winemall.starter.rewind.PublishedMarks.RewindState;
 import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.worker.LoadedAtStart;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Stops new orders, entries and payments while a database that they rely on has an open rewind
 /// (ADR 68). The state is kept in memory, so that checking it costs an order no query.
 @Component
-public class RewindGate implements SmartLifecycle {
+public class RewindGate extends LoadedAtStart {
 
     private static final Logger log = LoggerFactory.getLogger(RewindGate.class);
     static final String ORDERS = "order-service";
@@ -35,7 +35,6 @@ public class RewindGate implements SmartLifecycle {
     private final Map<String, RewindState> others = new ConcurrentHashMap<>();
     private volatile boolean isFailing;
     private volatile boolean hasReadOthers;
-    private volatile boolean isRunning;
 
     RewindGate(Rewinds own, PublishedMarks published) {
         this.own = own;
@@ -106,28 +105,13 @@ public class RewindGate implements SmartLifecycle {
         }
     }
 
+    /// Without this, the first requests of an instance could buy during a rewind, and would be
+    /// refused a hand-over although there is none.
+    ///
     /// The service also starts while Kafka is down. It then lets no order leave until Kafka is
     /// back.
     @Override
-    public void start() {
+    protected void load() {
         readOthers();
-        isRunning = true;
-    }
-
-    @Override
-    public void stop() {
-        isRunning = false;
-    }
-
-    @Override
-    public boolean isRunning() {
-        return isRunning;
-    }
-
-    /// Starts before the web server. Otherwise the first requests of an instance could buy during a
-    /// rewind, and would be refused a hand-over although there is none.
-    @Override
-    public int getPhase() {
-        return 0;
     }
 }

@@ -13,6 +13,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.worker.LoadedAtStart;
 import com.winemall.tokens.Es256;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -40,16 +40,13 @@ import org.springframework.stereotype.Component;
 /// that an operator or another instance adds or retires take effect. Loaded before the web server
 /// starts.
 @Component
-class SigningKeyStore implements SmartLifecycle {
+class SigningKeyStore extends LoadedAtStart {
 
     private static final Logger log = LoggerFactory.getLogger(SigningKeyStore.class);
     private static final String ALGORITHM = "EC";
 
     /// A key's id is the beginning of its thumbprint. It is short because every token has it.
     private static final int KID_LENGTH = 12;
-
-    /// This phase starts before that of the web server.
-    private static final int PHASE = 0;
 
     private final JdbcClient jdbc;
     private final KeyCipher cipher;
@@ -65,23 +62,8 @@ class SigningKeyStore implements SmartLifecycle {
 
     /// @throws InvalidSetting if the stored keys were encrypted with another secret
     @Override
-    public void start() {
-        snapshot = readOrCreate();
-    }
-
-    @Override
-    public void stop() {
-        snapshot = null;
-    }
-
-    @Override
-    public boolean isRunning() {
-        return snapshot != null;
-    }
-
-    @Override
-    public int getPhase() {
-        return PHASE;
+    protected void load() {
+        reread();
     }
 
     /// Signs a token with the newest key.

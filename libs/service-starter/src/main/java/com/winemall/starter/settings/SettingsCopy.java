@@ -4,6 +4,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.SavedSettings;
 import com.winemall.settings.ShopSettings;
+import com.winemall.starter.worker.LoadedAtStart;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,7 +12,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Keeps the last published settings in the service's database and in memory, so the service needs
 /// neither their owner nor Kafka to work or to start. Only one instance receives a change, and all
 /// instances therefore look for a newer row every second.
-public class SettingsCopy implements CurrentSettings, SmartLifecycle {
+public class SettingsCopy extends LoadedAtStart implements CurrentSettings {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsCopy.class);
 
@@ -29,7 +29,6 @@ public class SettingsCopy implements CurrentSettings, SmartLifecycle {
     private final ShopSettings initial;
     private final AtomicReference<Known> known;
     private final AtomicBoolean isFailing = new AtomicBoolean();
-    private volatile boolean isRunning;
 
     SettingsCopy(JdbcClient jdbc, Environment environment) {
         this.jdbc = jdbc;
@@ -109,19 +108,8 @@ public class SettingsCopy implements CurrentSettings, SmartLifecycle {
     }
 
     @Override
-    public void start() {
+    protected void load() {
         refresh();
-        isRunning = true;
-    }
-
-    @Override
-    public void stop() {
-        isRunning = false;
-    }
-
-    @Override
-    public boolean isRunning() {
-        return isRunning;
     }
 
     /// Starts before consumers, timers and the web server, so none of them works with initial
