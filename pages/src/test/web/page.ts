@@ -5,7 +5,7 @@ import type { Api } from "../../main/web/common/api";
  * Writes the shop into the document, as the gateway does. The sources read it while they are loaded,
  * so a test imports them after this call.
  */
-export function openPage(shop: Api["ShopView"] = {}, language = "en") {
+export function openPage(shop: Partial<Api["ShopView"]> = {}, language = "en") {
   const inKorea = {
     country: "KR",
     currency: "KRW",

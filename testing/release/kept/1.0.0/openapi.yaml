@@ -18022,6 +18022,18 @@ components:
           format: int32
         zone:
           type: string
+      required:
+      - country
+      - currency
+      - currencyDigits
+      - open
+      - pricePerLitre
+      - privacy
+      - shopName
+      - terms
+      - trial
+      - withdrawalDays
+      - zone
     ShortOrder:
       type: object
       properties:

@@ -3316,27 +3316,27 @@ export interface components {
             colours?: {
                 [key: string]: string;
             };
-            country?: string;
-            currency?: string;
-            currencyDigits?: number;
+            country: string;
+            currency: string;
+            currencyDigits: number;
             email?: string;
             intro?: components["schemas"]["Translations"];
             languages?: ("ko" | "en" | "fr")[];
             logo?: string;
             mailOrderNumber?: string;
             name?: string;
-            open?: boolean;
+            open: boolean;
             phone?: string;
             picture?: string;
-            pricePerLitre?: boolean;
-            privacy?: string;
+            pricePerLitre: boolean;
+            privacy: string;
             representative?: string;
-            shopName?: string;
-            terms?: string;
-            trial?: boolean;
+            shopName: string;
+            terms: string;
+            trial: boolean;
             waysToPay?: ("PROVIDER" | "AT_PICKUP" | "TRANSFER")[];
-            withdrawalDays?: number;
-            zone?: string;
+            withdrawalDays: number;
+            zone: string;
         };
         ShortOrder: {
             missing: number;

@@ -1,5 +1,7 @@
 package com.winemall.gateway.pages;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
@@ -44,24 +46,24 @@ record ShopView(
         @Nullable String email,
         @Nullable String businessNumber,
         @Nullable String mailOrderNumber,
-        String country,
-        int withdrawalDays,
-        boolean pricePerLitre,
+        @JsonInclude(ALWAYS) String country,
+        @JsonInclude(ALWAYS) int withdrawalDays,
+        @JsonInclude(ALWAYS) boolean pricePerLitre,
         @Nullable Integer ageToConfirm,
-        String currency,
-        int currencyDigits,
-        boolean trial,
-        String terms,
-        String privacy,
+        @JsonInclude(ALWAYS) String currency,
+        @JsonInclude(ALWAYS) int currencyDigits,
+        @JsonInclude(ALWAYS) boolean trial,
+        @JsonInclude(ALWAYS) String terms,
+        @JsonInclude(ALWAYS) String privacy,
         List<Language> languages,
-        String shopName,
+        @JsonInclude(ALWAYS) String shopName,
         @Nullable String logo,
         @Nullable String accent,
         @Nullable Map<String, String> colours,
         @Nullable LocalizedText intro,
         @Nullable String picture,
-        boolean open,
-        String zone,
+        @JsonInclude(ALWAYS) boolean open,
+        @JsonInclude(ALWAYS) String zone,
         List<WayToPay> waysToPay) {
 
     static ShopView of(ShopSettings settings, Trial trial, String terms, String privacy) {
