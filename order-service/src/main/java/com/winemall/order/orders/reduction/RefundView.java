@@ -32,7 +32,13 @@ public record RefundView(
         @Nullable Instant refundedAt) {
 
     /// Shows a reduction with the amount 0. There is nothing to pay back, so it counts as refunded.
+    ///
+    /// @throws IllegalStateException if it has another amount
     static RefundView withoutMoney(Reduction reduction) {
+        if (reduction.amount() != 0) {
+            throw new IllegalStateException(
+                    "reduction " + reduction.id() + " has an amount, but no refund");
+        }
         return new RefundView(
                 reduction.id().value(),
                 reduction.amount(),
