@@ -68,6 +68,14 @@ function Found({ q }: { q: string }) {
     [...(accounts.data ?? []), ...(recipients.data ?? [])].map((it) => [it.id, it]),
   );
   const hasOrders = !!orders.data?.content.length;
+
+  function status() {
+    if (asked.some(({ isAway }) => isAway)) return text.partAway;
+    if (!asked.every(({ data }) => data)) return !problem && text.checking;
+    if (found.size === 0) return words.none;
+    return lists.some(({ data }) => data?.length === FOUND_MAX) && words.more;
+  }
+
   return (
     <>
       {(found.size > 0 || !hasOrders) && (
@@ -90,13 +98,7 @@ function Found({ q }: { q: string }) {
           )}
           <Failure of={problem} />
           <p role="status" class="soft">
-            {asked.some(({ isAway }) => isAway)
-              ? text.partAway
-              : !asked.every(({ data }) => data)
-                ? !problem && text.checking
-                : found.size === 0
-                  ? words.none
-                  : lists.some(({ data }) => data?.length === FOUND_MAX) && words.more}
+            {status()}
           </p>
         </Section>
       )}
