@@ -60,18 +60,6 @@ public final class OpenTransaction implements AutoCloseable {
         }
     }
 
-    /// Whether another transaction waits for a lock.
-    public static boolean isWaitedFor(JdbcClient jdbc) {
-        return jdbc.sql(
-                        """
-                        select count(*) > 0
-                        from pg_stat_activity
-                        where datname = current_database() and wait_event_type = 'Lock'
-                        """)
-                .query(Boolean.class)
-                .single();
-    }
-
     @Override
     public void close() {
         try (connection) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.test.LockWaits;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.sql.Connection;
@@ -154,7 +155,7 @@ class ImportJobsIT {
                     CompletableFuture.supplyAsync(
                             () -> imports.answer("/jobs/" + id + "/cancellation", new byte[0]),
                             Thread::startVirtualThread);
-            await().until(() -> blocked("%batch of an import%").isPresent());
+            await().until(() -> LockWaits.sessionOf(jdbc, "%batch of an import%").isPresent());
         }
 
         assertThat(stopped.get().path("status").asString()).isEqualTo("CANCELLED");
@@ -236,19 +237,8 @@ class ImportJobsIT {
     }
 
     private int awaitBlockedWriter() {
-        return await().until(() -> blocked("%INITIAL%"), Optional::isPresent).orElseThrow();
-    }
-
-    private Optional<Integer> blocked(String statement) {
-        return jdbc.sql(
-                        """
-                        select pid from pg_stat_activity
-                        where datname = current_database()
-                          and wait_event_type = 'Lock' and query like ?
-                        """)
-                .param(statement)
-                .query(Integer.class)
-                .optional();
+        return await().until(() -> LockWaits.sessionOf(jdbc, "%INITIAL%"), Optional::isPresent)
+                .orElseThrow();
     }
 
     /// Returns the vintage and the bottles of each wine of this test.

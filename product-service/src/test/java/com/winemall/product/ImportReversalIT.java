@@ -12,6 +12,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.test.LockWaits;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.util.Collections;
@@ -180,14 +181,7 @@ class ImportReversalIT {
     }
 
     private Optional<Integer> blockedAtStock() {
-        return jdbc.sql(
-                        """
-                        select pid from pg_stat_activity
-                        where datname = current_database()
-                          and wait_event_type = 'Lock' and query like 'select from stock %'
-                        """)
-                .query(Integer.class)
-                .optional();
+        return LockWaits.sessionOf(jdbc, "select from stock %");
     }
 
     private String imported(String query, String file) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.test.Backends;
 import com.winemall.test.BackendsInitializer;
+import com.winemall.test.LockWaits;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestTokens;
 import java.io.UncheckedIOException;

@@ -10,6 +10,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.starter.Http.Answer;
 import com.winemall.test.BackendsInitializer;
+import com.winemall.test.LockWaits;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TcpProxy;
 import com.winemall.test.TestTokens;

@@ -10,6 +10,7 @@ import com.winemall.orchestrator.OpenTransaction;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -63,7 +64,7 @@ class EarlyReplyIT {
 
         try (var _ = OpenTransaction.startingTheSagaOf(orders.getFirst(), database)) {
             mall.publish(orders.getFirst());
-            await().until(() -> OpenTransaction.isWaitedFor(jdbc));
+            await().until(() -> LockWaits.exist(jdbc));
             orders.stream().skip(1).parallel().forEach(mall::publish);
             orders.parallelStream().forEach(order -> mall.reply(mall.reserved(order)));
             mall.reply(mall.reserved(bystander));

@@ -12,6 +12,7 @@ import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.test.LockWaits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ class OrderLimitsIT {
                         lock(first);
                         int pid = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
                         var here = CompletableFuture.supplyAsync(() -> refuse(placed), threads);
-                        await().until(() -> blocksAnotherSession(pid));
+                        await().until(() -> LockWaits.existFor(jdbc, pid));
                         lock(second);
                         return here;
                     });
@@ -75,14 +76,6 @@ class OrderLimitsIT {
                 .param("customer", customer.toString())
                 .query((_, _) -> true)
                 .list();
-    }
-
-    private boolean blocksAnotherSession(int pid) {
-        return jdbc.sql(
-                        "select exists (select from pg_stat_activity where ? = any(pg_blocking_pids(pid)))")
-                .param(pid)
-                .query(Boolean.class)
-                .single();
     }
 
     private static Order order(UUID customer, WhenOutOfStock whenOutOfStock) {

@@ -43,6 +43,7 @@ import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.web.EntryWarmUp;
 import com.winemall.starter.timer.Housekeeping;
+import com.winemall.test.LockWaits;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.Counter;
@@ -926,8 +927,6 @@ class ReleaseSaleIT {
             @Autowired Pools pools, @Autowired TransactionOperations transaction) {
         var event = merchant.opened(plan().quantity(1));
         var id = event.value();
-        var isWaitedFor =
-                "select exists (select from pg_stat_activity where ? = any(pg_blocking_pids(pid)))";
 
         transaction.executeWithoutResult(_ -> {
             int session =
@@ -936,7 +935,7 @@ class ReleaseSaleIT {
                             .query(Integer.class)
                             .single();
             Thread.startVirtualThread(() -> pools.close(id));
-            await().until(() -> jdbc.sql(isWaitedFor).param(session).query(Boolean.class).single());
+            await().until(() -> LockWaits.existFor(jdbc, session));
             // Shorter than PostgreSQL takes to end a deadlock.
             jdbc.sql("set local lock_timeout = '500ms'").update();
             // By nothing, so that the pool still agrees with its event.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jwt.SignedJWT;
+import com.winemall.test.LockWaits;
 import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.UserEvents;
@@ -110,16 +111,7 @@ class StaffIT {
                             .update();
                     var inviting =
                             CompletableFuture.supplyAsync(() -> invite(member.email(), "CELLAR"));
-                    await().until(() ->
-                            jdbc.sql(
-                                            """
-                                            select exists (
-                                                select from pg_stat_activity
-                                                where datname = current_database()
-                                                  and wait_event_type = 'Lock')
-                                            """)
-                                    .query(Boolean.class)
-                                    .single());
+                    await().until(() -> LockWaits.exist(jdbc));
                     return inviting;
                 });
 

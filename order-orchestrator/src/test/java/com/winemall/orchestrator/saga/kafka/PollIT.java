@@ -19,6 +19,7 @@ import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.starter.jdbc.SqlArrays;
 import com.winemall.starter.messaging.PollConsumers;
 import com.winemall.test.Backends;
+import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -87,7 +88,7 @@ class PollIT {
             // While the consumer waits for a lock, the other records accumulate.
             try (var _ = OpenTransaction.startingTheSagaOf(first, database)) {
                 mall.publish(first);
-                await().until(() -> OpenTransaction.isWaitedFor(jdbc));
+                await().until(() -> LockWaits.exist(jdbc));
                 polls = polls("saga-events");
                 crowd.parallelStream().forEach(mall::publish);
             }
@@ -116,7 +117,7 @@ class PollIT {
         try (var _ = statements) {
             try (var _ = OpenTransaction.changingTheSagaOf(first, database)) {
                 mall.reply(mall.reserved(first));
-                await().until(() -> OpenTransaction.isWaitedFor(jdbc));
+                await().until(() -> LockWaits.exist(jdbc));
                 polls = polls("saga-replies");
                 crowd.parallelStream().forEach(order -> mall.reply(mall.reserved(order)));
             }
