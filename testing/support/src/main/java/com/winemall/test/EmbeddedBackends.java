@@ -50,11 +50,11 @@ final class EmbeddedBackends implements Backends {
         // broker without its directory halts the JVM.
         SpringApplication.getShutdownHandlers().add(this::stopAndDelete);
         // Spring Boot runs these handlers only if an application was started, which the tests that
-        // need nothing but a database do not do.
+        // need only PostgreSQL or Redis may not do.
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {
-                            if (toStop.stream().allMatch(PostgresServer.class::isInstance)) {
+                            if (toStop.stream().noneMatch(KafkaBroker.class::isInstance)) {
                                 stopAndDelete();
                             }
                         }));
