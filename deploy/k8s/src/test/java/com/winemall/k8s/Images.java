@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class Images implements Check {
 
     private static final String OURS = "ghcr.io/winemall/";
-    private static final Pattern VERSIONED = Pattern.compile("([^@]+):(?!latest$)([a-z0-9.-]+)");
+    private static final Pattern VERSIONED = Pattern.compile("([^@]+):(?!latest$)([A-Za-z0-9.-]+)");
 
     private final Shop shop;
 

@@ -29,10 +29,12 @@ class CompatibilityTest {
     }
 
     @Test
-    void the_current_version_is_kept() {
+    void each_release_of_the_changelog_is_kept() {
+        var released = find("(?m)^## ([\\d.]+)$", read("CHANGELOG.md"));
+
         assertThat(releases())
                 .as("run testing/release/freeze")
-                .contains(KEPT.resolve(Project.VERSION));
+                .containsExactlyInAnyOrderElementsOf(released.stream().map(KEPT::resolve).toList());
     }
 
     @ParameterizedTest
@@ -44,12 +46,14 @@ class CompatibilityTest {
         assertThat(BreakingChanges.between(released, current)).isEmpty();
     }
 
-    /// A variable that is no longer known would stop the start of each shop that sets it.
+    /// A variable that is no longer known would stop the start of each shop that sets it. A retired
+    /// one causes only a warning.
     @ParameterizedTest
     @MethodSource("releases")
     void its_settings_are_still_known(Path release) {
         var lists =
                 read("libs/settings/src/main/resources/known-settings.txt")
+                        + read("libs/settings/src/main/resources/retired-settings.txt")
                         + read("libs/settings/src/main/resources/script-variables.txt");
 
         assertThat(read(release.resolve("settings.txt")).lines())

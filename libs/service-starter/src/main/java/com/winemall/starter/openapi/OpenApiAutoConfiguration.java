@@ -37,7 +37,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 public class OpenApiAutoConfiguration {
 
     /// `tools/version` writes this.
-    private static final String VERSION = "1.0.0";
+    private static final String VERSION = "1.1.0-SNAPSHOT";
 
     static {
         // These come from the access token, and are no parameters of the API.
