@@ -32,7 +32,7 @@ import org.springframework.data.redis.core.script.RedisScript;
 /// A thread probes the connection and replaces it if the probe fails. This one rule covers a
 /// primary that has crashed, is silent or has become a replica, whether Redis runs alone, with
 /// Sentinel or in cluster mode. While no connection can be opened, commands fail at once.
-public final class Redis implements SmartLifecycle {
+public class Redis implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(Redis.class);
 

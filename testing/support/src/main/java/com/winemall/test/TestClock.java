@@ -5,24 +5,72 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// A clock that tests set forward.
+/// A clock that tests advance. No shipped program contains it.
 public final class TestClock extends Clock {
 
-    private final AtomicReference<Instant> now;
+    /// Runs like the machine's clock, and is ahead of it by all advances so far. It is the time of
+    /// the services that import [RunningClock], of [TestTokens] and of [TestTopic].
+    public static final TestClock RUNNING =
+            new TestClock(Clock.tick(Clock.systemUTC(), ChronoUnit.MICROS.getDuration()));
 
+    private final Clock base;
+    private final AtomicReference<Duration> advanced = new AtomicReference<>(Duration.ZERO);
+    private final List<TestScheduler> schedulers = new CopyOnWriteArrayList<>();
+
+    /// Creates a clock that stands still between its advances.
     public TestClock(Instant start) {
-        this.now = new AtomicReference<>(start);
+        this(Clock.fixed(start, ZoneOffset.UTC));
     }
 
+    private TestClock(Clock base) {
+        this.base = base;
+    }
+
+    /// Returns the time of [#RUNNING]. Tests use it in place of `Instant.now()`.
+    public static Instant now() {
+        return RUNNING.instant();
+    }
+
+    /// Lets time pass. Each timer of a service with a [RunningClock] then runs once if its interval
+    /// has passed, and this method waits for those runs. It does not wait for what they start, such
+    /// as messages and calls to providers.
+    ///
+    /// @throws IllegalArgumentException if [#RUNNING] would go back, which no other test expects
     public void advance(Duration by) {
-        now.updateAndGet(time -> time.plus(by));
+        if (this == RUNNING && by.isNegative()) {
+            throw new IllegalArgumentException("The running clock cannot go back by " + by.negated());
+        }
+        advanced.accumulateAndGet(by, Duration::plus);
+        schedulers.forEach(scheduler -> scheduler.runDueTimers(by));
+    }
+
+    /// Like [#advance], up to a time. If that time has passed, the clock stays as it is.
+    public void advanceTo(Instant time) {
+        var rest = Duration.between(instant(), time);
+        advance(rest.isNegative() ? Duration.ZERO : rest);
+    }
+
+    /// The sum of all advances.
+    Duration advanced() {
+        return advanced.get();
+    }
+
+    void drive(TestScheduler scheduler) {
+        schedulers.add(scheduler);
+    }
+
+    void release(TestScheduler scheduler) {
+        schedulers.remove(scheduler);
     }
 
     @Override
     public Instant instant() {
-        return now.get();
+        return base.instant().plus(advanced());
     }
 
     @Override

@@ -29,8 +29,8 @@ public final class TestTokens {
     private static final String ISSUER = "winemall";
     private static final String KEYS = "/.well-known/jwks.json";
 
-    /// The tests that share a service advance its clock by more than an hour in all.
-    public static final Duration LIFETIME = Duration.ofDays(1);
+    /// Longer than all advances of the clock in the tests that share a service.
+    public static final Duration LIFETIME = Duration.ofDays(20 * 365);
 
     private static final ECKey KEY = newKey("test");
     private static final ScriptedServer SERVER = serveKeys();
@@ -43,7 +43,7 @@ public final class TestTokens {
     }
 
     public static String customer(CustomerId id) {
-        return customer(id, Instant.now());
+        return customer(id, TestClock.now());
     }
 
     /// @param now time of the service under test
@@ -57,7 +57,7 @@ public final class TestTokens {
     }
 
     public static String admin(CustomerId id) {
-        return admin(id, Instant.now());
+        return admin(id, TestClock.now());
     }
 
     /// @param now time of the service under test
@@ -67,12 +67,12 @@ public final class TestTokens {
 
     /// @param role such as `CELLAR`
     public static String staff(CustomerId id, String role) {
-        return signed(KEY, claims(id, List.of("CUSTOMER", role), Instant.now().plus(LIFETIME)));
+        return signed(KEY, claims(id, List.of("CUSTOMER", role), TestClock.now().plus(LIFETIME)));
     }
 
     /// Of a program with an API key, which is not a customer.
     public static String apiKey(CustomerId id, String... roles) {
-        var claims = claims(id, List.of(roles), Instant.now().plus(LIFETIME));
+        var claims = claims(id, List.of(roles), TestClock.now().plus(LIFETIME));
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim("name", "Till (API)").build());
     }
 
@@ -113,21 +113,21 @@ public final class TestTokens {
 
     /// An expired token.
     public static String expired(CustomerId id) {
-        return signed(KEY, claims(id, List.of("ADMIN"), Instant.now().minus(LIFETIME)));
+        return signed(KEY, claims(id, List.of("ADMIN"), TestClock.now().minus(LIFETIME)));
     }
 
     /// Signed with another key under the same key id.
     public static String foreign(CustomerId id) {
-        return signed(newKey("test"), claims(id, List.of("ADMIN"), Instant.now().plus(LIFETIME)));
+        return signed(newKey("test"), claims(id, List.of("ADMIN"), TestClock.now().plus(LIFETIME)));
     }
 
     /// `alg: none`.
     public static String unsigned(CustomerId id) {
-        return new PlainJWT(claims(id, List.of("ADMIN"), Instant.now().plus(LIFETIME))).serialize();
+        return new PlainJWT(claims(id, List.of("ADMIN"), TestClock.now().plus(LIFETIME))).serialize();
     }
 
     private static String customerWith(CustomerId id, String claim, @Nullable Object value) {
-        var claims = claims(id, List.of("CUSTOMER"), Instant.now().plus(LIFETIME));
+        var claims = claims(id, List.of("CUSTOMER"), TestClock.now().plus(LIFETIME));
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim(claim, value).build());
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +118,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
                 "ce_source",
                 "/test",
                 "ce_time",
-                Instant.now().toString());
+                TestClock.now().toString());
     }
 
     /// Sends a record that need not be a valid message.

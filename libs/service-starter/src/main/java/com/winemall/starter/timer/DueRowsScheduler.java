@@ -59,7 +59,11 @@ final class DueRowsScheduler implements SchedulingConfigurer {
         long runsPerIdleInterval = Math.max(1, IDLE_INTERVAL.dividedBy(rows.interval()));
         return () -> {
             long run = emptyRuns.incrementAndGet();
-            if (run > EMPTY_RUNS_UNTIL_IDLE && run % runsPerIdleInterval != 0) {
+            boolean isIdle = run > EMPTY_RUNS_UNTIL_IDLE;
+            boolean hasRested =
+                    run % runsPerIdleInterval == 0
+                            || clock.millis() - finishedAt.get() >= IDLE_INTERVAL.toMillis();
+            if (isIdle && !hasRested) {
                 return;
             }
             try {

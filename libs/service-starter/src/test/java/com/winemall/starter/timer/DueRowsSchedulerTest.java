@@ -59,6 +59,19 @@ class DueRowsSchedulerTest {
         assertThat(rows.left).isEmpty();
     }
 
+    @Test
+    void an_idle_timer_skips_no_run_when_a_second_has_passed() {
+        var rows = new Batches(Collections.nCopies(120, 0).toArray(Integer[]::new));
+        rows.left.add(1);
+        var task = task(rows);
+        IntStream.range(0, 121).forEach(_ -> task.run());
+
+        clock.advance(Duration.ofSeconds(1));
+        task.run();
+
+        assertThat(rows.left).isEmpty();
+    }
+
     private Runnable task(DueRows rows) {
         var timers = new StaticListableBeanFactory().getBeanProvider(DueRows.class);
         return new DueRowsScheduler(

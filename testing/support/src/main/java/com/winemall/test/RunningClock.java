@@ -1,0 +1,35 @@
+package com.winemall.test;
+
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.scheduling.TaskScheduler;
+
+/// Gives a service under test [TestClock#RUNNING]. When a test advances that clock, the service's
+/// timers run, and its releases open in Redis. Leases keep the time of the database.
+@TestConfiguration(proxyBeanMethods = false)
+public class RunningClock {
+
+    /// As in `service-defaults.yaml`.
+    private static final int TIMER_THREADS = 8;
+
+    @Bean
+    @Primary
+    TestClock runningClock() {
+        return TestClock.RUNNING;
+    }
+
+    @Bean
+    TaskScheduler taskScheduler() {
+        var scheduler = new TestScheduler(TestClock.RUNNING);
+        scheduler.setPoolSize(TIMER_THREADS);
+        scheduler.setThreadNamePrefix("scheduling-");
+        return scheduler;
+    }
+
+    @Bean
+    static BeanPostProcessor advancedRedisTime() {
+        return new AdvancedRedisTime(TestClock.RUNNING);
+    }
+}
