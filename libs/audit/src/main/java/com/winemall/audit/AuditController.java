@@ -10,7 +10,9 @@ import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,7 @@ class AuditController implements AuditApi {
     private final ObjectProvider<AuditChanges> changes;
     private final Map<String, AuditFacts> facts;
     private final ObjectProvider<ComputedFacts> computed;
+    private final Clock clock;
 
     AuditController(
             AuditQueries queries,
@@ -42,12 +45,14 @@ class AuditController implements AuditApi {
             ObjectProvider<Comparison> comparisons,
             ObjectProvider<AuditChanges> changes,
             ObjectProvider<AuditFacts> facts,
-            ObjectProvider<ComputedFacts> computed) {
+            ObjectProvider<ComputedFacts> computed,
+            Clock clock) {
         this.queries = queries;
         this.invariants = invariants;
         this.comparisons = comparisons;
         this.changes = changes;
         this.computed = computed;
+        this.clock = clock;
         this.facts = facts.stream().collect(toMap(AuditFacts::name, each -> each));
     }
 
@@ -77,6 +82,7 @@ class AuditController implements AuditApi {
         return queries.run(jdbc ->
                 jdbc.sql(sql)
                         .param("since", since.atOffset(ZoneOffset.UTC))
+                        .param("now", now())
                         .query(UUID.class)
                         .set());
     }
@@ -105,8 +111,12 @@ class AuditController implements AuditApi {
         return list == null ? Set.of() : list.ids();
     }
 
-    private static Map<String, Object> scope(boolean all, Set<UUID> ids) {
-        return Map.of("all", all, "ids", SqlArrays.texts(ids, id -> id));
+    private Map<String, Object> scope(boolean all, Set<UUID> ids) {
+        return Map.of("all", all, "ids", SqlArrays.texts(ids, id -> id), "now", now());
+    }
+
+    private OffsetDateTime now() {
+        return clock.instant().atOffset(ZoneOffset.UTC);
     }
 
     private Check check(Invariant invariant, Map<String, Object> scope) {

@@ -5,5 +5,5 @@ package com.winemall.audit;
 ///
 /// @param query returns at most `:limit` rows whose id is greater than `:after`, ordered by that
 ///   id; each column becomes a JSON field, `order_id` becomes `orderId`. Unless `:all` is true, it
-///   returns only the rows with one of the `:ids`
+///   returns only the rows with one of the `:ids`. The time of the service's clock is `:now`
 public record AuditFacts(String name, String query) {}
