@@ -2,6 +2,7 @@ package com.winemall.order.sales;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.WINDOW;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -223,6 +224,7 @@ class AllocationIT {
                                         new String[] {id.toString()},
                                         "limit",
                                         9))
+                        .param("now", utc(Instant.now()))
                         .query(String.class)
                         .list();
         repair.action().accept(new CopyRepair.Gap(id.value(), Set.of(mail), 0, 0));

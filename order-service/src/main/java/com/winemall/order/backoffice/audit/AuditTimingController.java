@@ -1,7 +1,10 @@
 package com.winemall.order.backoffice.audit;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.order.shop.ShippingStop;
+import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -10,10 +13,12 @@ class AuditTimingController implements AuditTimingApi {
 
     private final ShippingStop shippingStop;
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    AuditTimingController(ShippingStop shippingStop, JdbcClient jdbc) {
+    AuditTimingController(ShippingStop shippingStop, JdbcClient jdbc, Clock clock) {
         this.shippingStop = shippingStop;
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     @Override
@@ -33,8 +38,9 @@ class AuditTimingController implements AuditTimingApi {
                                 select (tier ->> 'opensAt')::timestamptz
                                 from jsonb_array_elements(tiers) as tier) as opening (at)
                             where kind = 'RELEASE' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
-                              and opening.at between now() - interval '1 minute' and now() + interval '1 minute')
+                              and opening.at between :now - interval '1 minute' and :now + interval '1 minute')
                         """)
+                .param("now", utc(clock.instant()))
                 .query(Boolean.class)
                 .single();
     }

@@ -75,7 +75,7 @@ class OrderAudit {
                 """
                 select id, id || ' is ' || status || ', due at ' || due_at
                 from customer_order
-                where due_at < now() - :grace::interval
+                where due_at < :now - :grace::interval
                 """);
     }
 
@@ -217,11 +217,11 @@ class OrderAudit {
 """
 select order_id, order_id || ', reduced at ' || requested_at || ': no answer about the stock'
 from order_reduction
-where due_at is not null and requested_at < now() - :grace::interval
+where due_at is not null and requested_at < :now - :grace::interval
 union all
 select order_id, order_id || ', refund of ' || amount || ': ' || coalesce(error, 'not asked for')
 from refund
-where state = 'REQUESTED' and attempt = 1 and since < now() - :grace::interval
+where state = 'REQUESTED' and attempt = 1 and since < :now - :grace::interval
 """);
     }
 }

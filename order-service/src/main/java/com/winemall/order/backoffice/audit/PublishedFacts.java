@@ -44,10 +44,10 @@ class PublishedFacts {
                                       requested_at
                                from withdrawal
                                where withdrawal.order_id = customer_order.id) as due (item, at)
-                           where at > now() - interval '30 days') as items
+                           where at > :now - interval '30 days') as items
                 from customer_order join payment on payment.order_id = customer_order.id
                 where id > :after and (:all or id = any(:ids::uuid[]))
-                  and customer_order.updated_at > now() - interval '30 days'
+                  and customer_order.updated_at > :now - interval '30 days'
                 order by id
                 limit :limit
                 """);
@@ -71,7 +71,7 @@ class PublishedFacts {
                     select max(at) as at from allocation_log
                     where allocation_id = sale.id and action in ('OPENED', 'LISTED')) as changed
                 where offer_id > :after and (:all or offer_id = any(:ids::uuid[]))
-                  and status = 'OPEN' and offered_at > now() - interval '30 days'
+                  and status = 'OPEN' and offered_at > :now - interval '30 days'
                 group by offer_id
                 order by offer_id
                 limit :limit
@@ -128,7 +128,7 @@ class PublishedFacts {
                 from customer_order
                 where id > :after and (:all or id = any(:ids::uuid[]))
                   and status in ('PREPARING', 'READY', 'COLLECTED', 'SHIPPING', 'DELIVERED')
-                  and updated_at > now() - interval '30 days'
+                  and updated_at > :now - interval '30 days'
                 order by id
                 limit :limit
                 """);

@@ -163,8 +163,9 @@ class FormerCustomers extends BatchListener<UserEvent> {
                 jdbc.sql(
                                 """
                                 select customer_id from former_customer
-                                where left_at > now() - interval '30 minutes'
+                                where left_at > :now - interval '30 minutes'
                                 """)
+                        .param("now", utc(clock.instant()))
                         .query((row, _) -> new CustomerId(row.getObject(1, UUID.class)))
                         .list());
         var before = utc(clock.instant().minus(retention.contracts()));

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.entry;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
@@ -10,6 +11,7 @@ import com.winemall.starter.FreshIds;
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.Paging;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,10 +29,12 @@ public class EntryHistory implements KeepsRows {
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
+    private final Clock clock;
 
-    EntryHistory(JdbcClient jdbc, FreshIds ids) {
+    EntryHistory(JdbcClient jdbc, FreshIds ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
+        this.clock = clock;
     }
 
     /// Stores the first result of each kind that a customer got. Later and redelivered results of
@@ -48,7 +52,7 @@ public class EntryHistory implements KeepsRows {
                              as result (id, sale_id, customer_id, outcome, order_id, number,
                                         decided_at)
                         where not exists (select from sale
-                                          where sale.id = sale_id and sale.ends_at < now() - :kept::interval)
+                                          where sale.id = sale_id and sale.ends_at < :before)
                         on conflict on constraint sale_entry_once do nothing
                         """)
                 .param("ids", texts(results, _ -> ids.next()))
@@ -58,7 +62,7 @@ public class EntryHistory implements KeepsRows {
                 .param("orders", texts(results, EntryDecided::orderId))
                 .param("numbers", texts(results, EntryDecided::number))
                 .param("times", texts(results, EntryDecided::decidedAt))
-                .param("kept", KEPT_AFTER_THE_END.toString())
+                .param("before", utc(clock.instant().minus(KEPT_AFTER_THE_END)))
                 .update();
     }
 

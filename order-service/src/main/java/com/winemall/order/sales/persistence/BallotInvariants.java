@@ -61,7 +61,7 @@ class BallotInvariants {
                 from ballot join sale on sale.id = ballot.offer_id
                 where step <> 'DONE' and deleted_at is null
                   and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz)
-                      < now() - :grace::interval
+                      < :now - :grace::interval
                 """);
     }
 }

@@ -47,7 +47,7 @@ class SaleInvariants {
                 AuditRule.CANCELLED_SALE_HAS_NO_ORDER,
                 """
                 select id, id || ': its next step was due at ' || cancellation_due_at from sale
-                where cancellation_due_at < now() - :grace::interval
+                where cancellation_due_at < :now - :grace::interval
                 union all
                 select sale.id, sale.id || ': ' || sale_order.id || ' is ' || sale_order.status
                 from sale
@@ -69,7 +69,7 @@ class SaleInvariants {
                 select id,
                        id || ' is ' || status || ', due at ' || coalesce(due_at::text, 'no time')
                 from sale
-                where due_at < now() - :grace::interval
+                where due_at < :now - :grace::interval
                    or due_at is null and status not in ('CLOSING', 'KEPT', 'CLOSED')
                 """);
     }
