@@ -90,7 +90,7 @@ class AnnouncedSales {
                                   select :id || '/correction/' || generate_series(0, :moves)))
                           and kind = 'ANNOUNCEMENT' and status in ('SENDING', 'SENT', 'IN_DOUBT')
                           and facts ->> 'sale' is not null
-                        order by customer_id, coalesce(sent_at, handed_at, now()) desc
+                        order by customer_id, coalesce(sent_at, handed_at) desc nulls first
                         """)
                 .param("id", followed.sale().id().toString())
                 .param("moves", followed.moves())

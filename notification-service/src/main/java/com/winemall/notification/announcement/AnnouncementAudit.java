@@ -17,7 +17,7 @@ class AnnouncementAudit {
                 """
                 select id, id || ' since ' || send_at
                 from announcement
-                where status = 'SCHEDULED' and send_at < now() - :grace::interval
+                where status = 'SCHEDULED' and send_at < :now - :grace::interval
                 """);
     }
 }

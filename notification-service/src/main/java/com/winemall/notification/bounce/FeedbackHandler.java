@@ -1,5 +1,6 @@
 package com.winemall.notification.bounce;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.notification.mail.MailId;
@@ -10,6 +11,7 @@ import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
@@ -30,12 +32,14 @@ class FeedbackHandler implements Bounces, KeepsRows {
     private final FreshIds ids;
     private final Mails mails;
     private final MeterRegistry meters;
+    private final Clock clock;
 
-    FeedbackHandler(JdbcClient jdbc, FreshIds ids, Mails mails, MeterRegistry meters) {
+    FeedbackHandler(JdbcClient jdbc, FreshIds ids, Mails mails, MeterRegistry meters, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.mails = mails;
         this.meters = meters;
+        this.clock = clock;
         // Alerts only detect increases, so each counter has to exist before the first report.
         for (var kind : MailFeedback.Kind.values()) {
             counter(kind);
@@ -49,9 +53,10 @@ class FeedbackHandler implements Bounces, KeepsRows {
                 jdbc.sql(
                                 """
                                 insert into sns_message (id, received_at)
-                                values (:id, clock_timestamp())
+                                values (:id, :now)
                                 on conflict (id) do nothing
                                 """)
+                        .param("now", utc(clock.instant()))
                         .param("id", messageId)
                         .update();
         if (added == 0) {
@@ -100,13 +105,14 @@ class FeedbackHandler implements Bounces, KeepsRows {
         return jdbc.sql(
                         """
                         insert into mail_suppression (id, address, cause, detail, mail_id, since)
-                        select id, address, :cause, :detail, :mail, clock_timestamp()
+                        select id, address, :cause, :detail, :mail, :now
                         from unnest(:ids::uuid[], :addresses::text[]) as reported (id, address)
                         order by address
                         on conflict (address) where lifted_at is null do nothing
                         """)
                 .param("ids", texts(addresses, _ -> ids.next()))
                 .param("addresses", texts(addresses, address -> address))
+                .param("now", utc(clock.instant()))
                 .param("cause", cause)
                 .param("detail", feedback.detail())
                 .param("mail", feedback.mail() == null ? null : feedback.mail().value())

@@ -1,5 +1,7 @@
 package com.winemall.notification.bounce;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailId;
 import com.winemall.starter.web.Caller;
@@ -12,6 +14,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +51,11 @@ class SuppressionController {
             """;
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    SuppressionController(JdbcClient jdbc) {
+    SuppressionController(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// The newest first.
@@ -92,11 +97,11 @@ class SuppressionController {
                 jdbc.sql(
                                 """
                                 update mail_suppression
-                                set lifted_at = clock_timestamp(), lifted_by = :by,
-                                    lifted_reason = :reason
+                                set lifted_at = :now, lifted_by = :by, lifted_reason = :reason
                                 where id = :id and lifted_at is null
                                 """)
                         .param("id", id)
+                        .param("now", utc(clock.instant()))
                         .param("by", caller.nameAndId())
                         .param("reason", body.reason())
                         .update();

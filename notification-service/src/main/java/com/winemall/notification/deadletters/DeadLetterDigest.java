@@ -1,5 +1,7 @@
 package com.winemall.notification.deadletters;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import com.winemall.notification.content.StaffMail.DeadLetters;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
@@ -8,6 +10,7 @@ import com.winemall.starter.calls.ServiceClients;
 import com.winemall.starter.calls.ShopService;
 import com.winemall.starter.deadletter.WaitingLettersApi;
 import jakarta.validation.constraints.NotBlank;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -33,24 +36,28 @@ class DeadLetterDigest {
     private final DigestSettings settings;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
+    private final Clock clock;
 
     DeadLetterDigest(
             ServiceClients clients,
             Mails mails,
             DigestSettings settings,
             TransactionOperations transaction,
-            JdbcClient jdbc) {
+            JdbcClient jdbc,
+            Clock clock) {
         this.clients = clients;
         this.mails = mails;
         this.settings = settings;
         this.transaction = transaction;
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
     void sendIfDue() {
         boolean due =
-                jdbc.sql("select due_at <= clock_timestamp() from dead_letter_digest")
+                jdbc.sql("select due_at <= :now from dead_letter_digest")
+                        .param("now", utc(clock.instant()))
                         .query(Boolean.class)
                         .single();
         if (!due) {
@@ -99,9 +106,10 @@ class DeadLetterDigest {
                 jdbc.sql(
                                 """
                                 update dead_letter_digest
-                                set due_at = clock_timestamp() + interval '1 hour'
-                                where due_at <= clock_timestamp()
+                                set due_at = :now + interval '1 hour'
+                                where due_at <= :now
                                 """)
+                        .param("now", utc(clock.instant()))
                         .update();
         if (claimed == 1) {
             var id = mails.newId();

@@ -43,7 +43,7 @@ class MailAudit {
                 select m.id, m.id || ' since ' || m.due_at
                 from mail m
                 join customer c on c.id = m.customer_id
-                where m.status = 'WAITING_FOR_ADDRESS' and m.due_at < now() - :grace::interval
+                where m.status = 'WAITING_FOR_ADDRESS' and m.due_at < :now - :grace::interval
                 """);
     }
 

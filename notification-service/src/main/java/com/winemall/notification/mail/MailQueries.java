@@ -1,5 +1,6 @@
 package com.winemall.notification.mail;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
@@ -7,6 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Reused;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,9 +39,11 @@ public class MailQueries {
 
     private final JdbcClient jdbc;
     private final Reused<Long> total = new Reused<>();
+    private final Clock clock;
 
-    MailQueries(JdbcClient jdbc) {
+    MailQueries(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// The newest first.
@@ -110,24 +114,24 @@ public class MailQueries {
 
     /// Counts the mails that are due or being sent, by kind. The condition on `due_at` keeps the
     /// index scan from reading all future reminders. It excludes no retries, because those are due
-    /// within minutes. It uses `now()` because `clock_timestamp()` is volatile and cannot use an
-    /// index.
+    /// within minutes, and no claimed mails, whose leases have the database's time.
     public Map<MailKind, Waiting> waiting() {
         Map<MailKind, Waiting> waiting = new EnumMap<>(MailKind.class);
         jdbc.sql(
                         """
                         select kind, count(*) as mails,
-                               extract(epoch from clock_timestamp() - min(asked_at)
+                               extract(epoch from :now - min(asked_at)
                                        filter (where priority <> :beyondShare)) as oldest_age
                         from mail
                         where status in ('PENDING', 'SENDING')
-                          and asked_at <= now()
+                          and asked_at <= :now
                           and priority in (%s)
-                          and due_at <= now() + interval '5 minutes'
+                          and due_at <= greatest(:now, now()) + interval '5 minutes'
                           and kind = any(:kinds::text[])
                         group by kind
                         """
                                 .formatted(MailPriority.RANKS))
+                .param("now", utc(clock.instant()))
                 .param("beyondShare", MailPriority.BEYOND_SHARE.rank)
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .query(row -> {

@@ -1,5 +1,8 @@
 package com.winemall.notification.mail;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
+import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -8,9 +11,11 @@ import org.springframework.stereotype.Repository;
 public class MailResends {
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    MailResends(JdbcClient jdbc) {
+    MailResends(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Makes a mail due again that is SENT, FAILED, IN_DOUBT or SUPPRESSED, and records who asked
@@ -33,23 +38,23 @@ public class MailResends {
                                           from mail_suppression s
                                           where s.address = lower(coalesce(m.address, c.email))
                                             and s.lifted_at is null)
-                                      and (m.expires_at is null
-                                           or m.expires_at > clock_timestamp())
+                                      and (m.expires_at is null or m.expires_at > :now)
                                     for update of m),
                                 again as (
                                     update mail m
                                     set status = 'PENDING', attempts = 0, claim = null,
                                         handed_at = null, priority = default,
-                                        due_at = clock_timestamp(), asked_at = clock_timestamp()
+                                        due_at = :now, asked_at = :now
                                     from before
                                     where m.id = before.id)
                                 insert into mail_resend (
                                     mail_id, requested_by, requested_at, previous_status,
                                     previous_attempts, previous_message_id, previous_error)
-                                select id, :requestedBy, clock_timestamp(), status, attempts,
+                                select id, :requestedBy, :now, status, attempts,
                                        message_id, last_error
                                 from before
                                 """)
+                        .param("now", utc(clock.instant()))
                         .param("id", id.value())
                         .param("requestedBy", requestedBy)
                         .update();

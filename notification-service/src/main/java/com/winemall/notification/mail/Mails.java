@@ -1,5 +1,6 @@
 package com.winemall.notification.mail;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
@@ -8,6 +9,7 @@ import com.winemall.notification.content.MailKind;
 import com.winemall.starter.FreshIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Set;
@@ -19,8 +21,7 @@ import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Writes mails, and changes them while they wait. [OrderReminders] has the changes that follow
-/// from the course of an order, and `MailClaims` takes over when a mail is sent. All times come
-/// from the database's clock, which all instances share.
+/// from the course of an order, and `MailClaims` takes over when a mail is sent.
 @Repository
 public class Mails {
 
@@ -36,10 +37,12 @@ public class Mails {
     private final JdbcClient jdbc;
     private final FreshIds ids;
     private final JsonMapper json = JsonMapper.builder().build();
+    private final Clock clock;
 
-    Mails(JdbcClient jdbc, FreshIds ids) {
+    Mails(JdbcClient jdbc, FreshIds ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
+        this.clock = clock;
     }
 
     /// Returns the id for a mail that is about to be [written][#write].
@@ -49,7 +52,8 @@ public class Mails {
 
     /// Writes mails in the transaction that makes their cause known, once for each kind, cause and
     /// addressee. Rows are inserted in the order of their causes: instances that get the same
-    /// messages in a rebalance cannot deadlock.
+    /// messages in a rebalance cannot deadlock. Their due times are a microsecond apart, so that
+    /// they are also claimed in that order.
     ///
     /// Staff are told of a cause only once, even if they have another address by the time that its
     /// message arrives again.
@@ -74,9 +78,8 @@ public class Mails {
                                     when c.has_left then 'RECIPIENT_LEFT'
                                     else 'PENDING'
                                end,
-                               coalesce(wanted.due_at, clock_timestamp()),
-                               coalesce(wanted.due_at, clock_timestamp()),
-                               wanted.expires_at, clock_timestamp(),
+                               coalesce(wanted.due_at, :now + row_number() over written * interval '1 microsecond'),
+                               coalesce(wanted.due_at, :now), wanted.expires_at, :now,
                                case when wanted.customer_id is null then wanted.priority
                                     when recent.mails + row_number() over (
                                              partition by wanted.customer_id order by wanted.id)
@@ -97,7 +100,7 @@ public class Mails {
                             select count(*) as mails
                             from (select from mail
                                   where customer_id = wanted.customer_id
-                                    and created_at > now() - interval '1 hour'
+                                    and created_at > :now - interval '1 hour'
                                   order by created_at desc
                                   limit :share) as newest) as recent
                         where (wanted.kind = any(:neverOutdated::text[])
@@ -109,6 +112,8 @@ public class Mails {
                           and (wanted.address is null or wanted.language is not null
                                or not exists (select 1 from mail told
                                               where told.cause = wanted.cause and told.kind = wanted.kind))
+                        window written as (
+                            order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id)
                         order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id
                         on conflict on constraint mail_once_for_cause_and_addressee do nothing
                         returning id
@@ -116,6 +121,7 @@ public class Mails {
                                 .formatted(
                                         MailRetention.IMPERSONAL_FACTS,
                                         OrderReminders.isSettled("wanted", "0")))
+                .param("now", utc(clock.instant()))
                 .param("ids", texts(mails, Mail::id))
                 .param("kinds", texts(mails, Mail::kind))
                 .param("causes", texts(mails, Mail::cause))
@@ -188,10 +194,11 @@ public class Mails {
         jdbc.sql(
                         """
                         update mail
-                        set status = 'PENDING', due_at = greatest(due_at, clock_timestamp())
+                        set status = 'PENDING', due_at = greatest(due_at, :now)
                         where status = 'WAITING_FOR_ADDRESS'
                           and customer_id = any(:customers::uuid[])
                         """)
+                .param("now", utc(clock.instant()))
                 .param("customers", texts(customers, id -> id))
                 .update();
     }
@@ -203,11 +210,12 @@ public class Mails {
                         """
                         update mail m
                         set status = case when c.has_left then 'RECIPIENT_LEFT' else 'PENDING' end,
-                            due_at = greatest(m.due_at, clock_timestamp())
+                            due_at = greatest(m.due_at, :now)
                         from customer c
                         where m.status = 'WAITING_FOR_ADDRESS'
                           and c.id = m.customer_id
                         """)
+                .param("now", utc(clock.instant()))
                 .update();
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.notification.mail;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.OrderId;
@@ -10,6 +11,7 @@ import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,9 +41,11 @@ public class OrderReminders implements KeepsRows {
     private static final Duration SETTLED_KEPT_FOR = Duration.ofDays(1);
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    OrderReminders(JdbcClient jdbc) {
+    OrderReminders(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Withdraws the reminders and the requests to pay about these causes, such as paid orders. The
@@ -57,7 +61,7 @@ public class OrderReminders implements KeepsRows {
                         """
                         with settled as (
                             insert into settled_cause (cause, settled_at)
-                            select cause, clock_timestamp()
+                            select cause, :now
                             from unnest(:causes::text[]) as settled (cause)
                             order by cause
                             on conflict (cause) do nothing)
@@ -65,6 +69,7 @@ public class OrderReminders implements KeepsRows {
                         """
                                 .formatted(
                                         Mails.WITHDRAW_UNSENT, endsWithCause("mail", "sent_count")))
+                .param("now", utc(clock.instant()))
                 .param("causes", texts(causes, cause -> cause))
                 .update();
     }

@@ -1,7 +1,9 @@
 package com.winemall.notification.order;
 
 import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.utc;
 
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,11 @@ import org.springframework.stereotype.Repository;
 class NewOrderRecipients {
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    NewOrderRecipients(JdbcClient jdbc) {
+    NewOrderRecipients(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     List<String> all() {
@@ -41,10 +45,11 @@ class NewOrderRecipients {
                         with wanted as (select lower(unnest(:addresses::text[])) as address),
                              removed as (delete from new_order_recipient
                                          where address not in (select address from wanted))
-                        insert into new_order_recipient (address)
-                        select address from wanted
+                        insert into new_order_recipient (address, since)
+                        select address, :now from wanted
                         on conflict do nothing
                         """)
+                .param("now", utc(clock.instant()))
                 .param("addresses", addresses.toArray(String[]::new))
                 .update();
     }

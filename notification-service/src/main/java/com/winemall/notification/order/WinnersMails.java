@@ -1,5 +1,6 @@
 package com.winemall.notification.order;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
@@ -11,6 +12,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
 import com.winemall.starter.timer.DueRows;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -25,10 +27,12 @@ class WinnersMails implements DueRows {
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
+    private final Clock clock;
 
-    WinnersMails(JdbcClient jdbc, Outbox outbox) {
+    WinnersMails(JdbcClient jdbc, Outbox outbox, Clock clock) {
         this.jdbc = jdbc;
         this.outbox = outbox;
+        this.clock = clock;
     }
 
     /// Marks those of these new mails that go to winners.
@@ -70,8 +74,9 @@ class WinnersMails implements DueRows {
                                 update mail set awaited = false
                                 from done
                                 where mail.id = done.id
-                                returning cause, coalesce(sent_at, now()) as at
+                                returning cause, coalesce(sent_at, :now) as at
                                 """)
+                        .param("now", utc(clock.instant()))
                         .param("max", max)
                         .query((row, _) ->
                                 report(

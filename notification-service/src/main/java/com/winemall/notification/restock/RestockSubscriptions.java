@@ -15,6 +15,7 @@ import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.settings.Languages;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -39,9 +40,11 @@ public class RestockSubscriptions {
     private static final int SUBSCRIPTIONS_MAX = 1_000;
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    RestockSubscriptions(JdbcClient jdbc) {
+    RestockSubscriptions(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Returns the last restock of each product, and blocks [storing][#store] new ones until the
@@ -138,7 +141,7 @@ public class RestockSubscriptions {
                             insert into restock_subscription (
                                 product_id, customer_id, state, ordered_at, mails, since)
                             select product_id, customer_id, 'SUBSCRIBED', min(ordered_at),
-                                   max(mails), clock_timestamp()
+                                   max(mails), :now
                             from unnest(:products::uuid[], :customers::uuid[],
                                         :times::timestamptz[], :mails::integer[])
                                  as loss (product_id, customer_id, ordered_at, mails)
@@ -154,6 +157,7 @@ public class RestockSubscriptions {
                         from subscribed
                         where mails > 0
                         """)
+                .param("now", utc(clock.instant()))
                 .param("products", texts(losses, Loss::productId))
                 .param("customers", texts(losses, Loss::customerId))
                 .param("times", texts(losses, Loss::orderedAt))
@@ -271,7 +275,7 @@ public class RestockSubscriptions {
                                 """
                                 insert into restock_subscription (
                                     product_id, customer_id, state, since)
-                                select :product, :customer, 'SUBSCRIBED', clock_timestamp()
+                                select :product, :customer, 'SUBSCRIBED', :now
                                 where (select count(*)
                                        from restock_subscription
                                        where customer_id = :customer
@@ -284,6 +288,7 @@ public class RestockSubscriptions {
                                     mails = 0,
                                     since = excluded.since
                                 """)
+                        .param("now", utc(clock.instant()))
                         .param("product", product.value())
                         .param("customer", customer.value())
                         .param("max", SUBSCRIPTIONS_MAX)
@@ -310,7 +315,7 @@ public class RestockSubscriptions {
                                 """
                                 insert into restock_subscription (
                                     product_id, customer_id, state, since)
-                                select :product, :customer, 'OPTED_OUT', clock_timestamp()
+                                select :product, :customer, 'OPTED_OUT', :now
                                 where not exists (select 1
                                                   from customer c
                                                   where c.id = :customer and c.has_left)
@@ -318,6 +323,7 @@ public class RestockSubscriptions {
                                 set state = 'OPTED_OUT', ordered_at = null, since = excluded.since
                                 where restock_subscription.state <> 'OPTED_OUT'
                                 """)
+                        .param("now", utc(clock.instant()))
                         .param("product", product.value())
                         .param("customer", customer.value())
                         .update()

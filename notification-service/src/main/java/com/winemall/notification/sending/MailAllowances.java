@@ -1,11 +1,13 @@
 package com.winemall.notification.sending;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailPriority;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
+import java.time.Clock;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -21,10 +23,12 @@ final class MailAllowances {
 
     private final JdbcClient jdbc;
     private final MailSettings settings;
+    private final Clock clock;
 
-    MailAllowances(JdbcClient jdbc, MailSettings settings) {
+    MailAllowances(JdbcClient jdbc, MailSettings settings, Clock clock) {
         this.jdbc = jdbc;
         this.settings = settings;
+        this.clock = clock;
     }
 
     /// Counts the mails to unconfirmed addresses and those beyond a customer's share, and withdraws
@@ -37,7 +41,9 @@ final class MailAllowances {
         if (claimed.isEmpty()) {
             return claimed;
         }
-        jdbc.sql("delete from mail_allowance where since < now() - interval '1 day'").update();
+        jdbc.sql("delete from mail_allowance where since < :now - interval '1 day'")
+                .param("now", utc(clock.instant()))
+                .update();
         var withdrawn =
                 jdbc.sql(
                                 """
@@ -57,7 +63,7 @@ final class MailAllowances {
                                       and not exists (select from mail_resend where mail_id = m.id)),
                                 counted as (
                                     insert into mail_allowance as used (holder, mails, since)
-                                    select holder, count(*), now() from limited group by holder
+                                    select holder, count(*), :now from limited group by holder
                                     on conflict (holder) do update
                                         set mails = used.mails + excluded.mails
                                     returning holder, mails),
@@ -76,6 +82,7 @@ final class MailAllowances {
                                                     else :beyondShareMax end
                                 returning m.id
                                 """)
+                        .param("now", utc(clock.instant()))
                         .param("ids", texts(claimed, ClaimedMail::id))
                         .param("beyondShare", MailPriority.BEYOND_SHARE.rank)
                         .param("alwaysSent", texts(MailKind.ALWAYS_SENT, kind -> kind))

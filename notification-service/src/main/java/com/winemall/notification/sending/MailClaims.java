@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -17,6 +18,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -26,8 +28,10 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Claims mails for sending, and stores the results. All times come from the database's clock,
-/// which all instances share.
+/// Claims mails for sending, and stores the results.
+///
+/// The pace and the leases have the time of the database, which all instances share. While a mail
+/// is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
 @Repository
 class MailClaims {
 
@@ -70,13 +74,15 @@ class MailClaims {
     private final CurrentSettings shop;
     private final Pace pace;
     private final MailAllowances allowances;
+    private final Clock clock;
 
-    MailClaims(JdbcClient jdbc, MailSettings settings, CurrentSettings shop) {
+    MailClaims(JdbcClient jdbc, MailSettings settings, CurrentSettings shop, Clock clock) {
         this.jdbc = jdbc;
         this.settings = settings;
         this.shop = shop;
         this.pace = new Pace(settings.perSecond(), SLOTS_AHEAD);
-        this.allowances = new MailAllowances(jdbc, settings);
+        this.allowances = new MailAllowances(jdbc, settings, clock);
+        this.clock = clock;
     }
 
     /// Claims mails that are due, as many as the rate and the caller allow. If an instance crashes
@@ -127,6 +133,8 @@ class MailClaims {
     ///
     /// An unconfirmed address may be a stranger's, so its mails leave out what the customer has
     /// typed: the name and the delivery address.
+    ///
+    /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
     private List<ClaimedMail> claimDue(int max, Duration untilNext) {
         return jdbc.sql(
                         """
@@ -134,7 +142,7 @@ class MailClaims {
                             select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
                                    c.unconfirmed,
                                    case when c.has_left then 'RECIPIENT_LEFT'
-                                        when m.expires_at <= now() or %4$s then 'WITHDRAWN'
+                                        when m.expires_at <= :now or %4$s then 'WITHDRAWN'
                                         when (m.cause like '%%/queue/%%' or m.kind in (%5$s))
                                              and exists (select 1
                                                          from mail earlier, mail later
@@ -156,7 +164,8 @@ class MailClaims {
                                   and s.lifted_at is null
                             where m.status in ('PENDING', 'SENDING')
                               and m.handed_at is null
-                              and m.priority in (%2$s) and m.due_at <= now()
+                              and m.priority in (%2$s) and m.due_at <= greatest(:now, now())
+                              and m.due_at <= case m.status when 'SENDING' then now() else :now end
                               and m.kind = any(:kinds::text[])
                               and (m.kind not in ('EVENT_CALLED_OFF', 'QUEUE_CLOSED', 'ORDER_COLLECTED')
                                    or not exists (select 1
@@ -197,6 +206,7 @@ class MailClaims {
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
                 .param("offers", texts(MailKind.OFFERS, kind -> kind))
+                .param("now", utc(clock.instant()))
                 .param("max", max)
                 .param("lease", settings.lease().toMillis())
                 .query((row, number) -> claimed(row, untilNext.plus(pace.length(number))))
@@ -212,15 +222,16 @@ class MailClaims {
         return jdbc.sql(
                         """
                         update mail m
-                        set handed_at = clock_timestamp()
+                        set handed_at = :now
                         from unnest(:ids::uuid[], :claims::uuid[]) as sender (id, claim)
                         where m.id = sender.id and m.claim = sender.claim and m.status = 'SENDING'
                           and m.due_at > clock_timestamp() + :timeout * interval '1 millisecond'
-                          and (m.expires_at is null or m.expires_at > clock_timestamp())
+                          and (m.expires_at is null or m.expires_at > :now)
                         returning m.id
                         """)
                 .param("ids", texts(mails, ClaimedMail::id))
                 .param("claims", texts(mails, ClaimedMail::claim))
+                .param("now", utc(clock.instant()))
                 .param("timeout", settings.sendTimeout().toMillis())
                 .query(Mails::id)
                 .set();
@@ -269,17 +280,14 @@ class MailClaims {
                         set status = done.status,
                             claim = null,
                             handed_at = case done.status when 'IN_DOUBT' then m.handed_at end,
-                            due_at = clock_timestamp() + done.retry_in * interval '1 millisecond',
+                            due_at = :now + done.retry_in * interval '1 millisecond',
                             language = done.language,
                             subject = coalesce(done.subject, m.subject),
                             last_error = coalesce(done.error, m.last_error),
                             message_id = coalesce(done.message_id, m.message_id),
                             sent_count = m.sent_count
                                          + case when done.status = 'SENT' then 1 else 0 end,
-                            sent_at = case when done.status = 'SENT'
-                                           then clock_timestamp()
-                                           else m.sent_at
-                                      end
+                            sent_at = case when done.status = 'SENT' then :now else m.sent_at end
                         from unnest(:ids::uuid[], :claims::uuid[], :statuses::text[],
                                     :languages::text[], :subjects::text[], :errors::text[],
                                     :messages::text[], :retries::bigint[])
@@ -290,6 +298,7 @@ class MailClaims {
                         """)
                 .param("ids", texts(attempts, attempt -> attempt.mail().id()))
                 .param("claims", texts(attempts, attempt -> attempt.mail().claim()))
+                .param("now", utc(clock.instant()))
                 .param("statuses", texts(attempts, Attempt::status))
                 .param("languages", texts(attempts, it -> it.mail().recipient().language().code()))
                 .param("subjects", texts(attempts, Attempt::subject))

@@ -58,9 +58,10 @@ class MailSender extends LeasedCalls<ClaimedMail> {
             GroupCommit<Attempt, Boolean> results,
             MailSettings settings,
             MailMetrics metrics,
-            Clock clock,
             Backoff backoff) {
-        super("mails", CALLS_MAX, settings.lease(), clock);
+        // The lease has the database's time, so it runs in real time whatever the shop's clock
+        // does.
+        super("mails", CALLS_MAX, settings.lease(), Clock.systemUTC());
         this.mails = mails;
         this.writer = writer;
         this.gateway = gateway;

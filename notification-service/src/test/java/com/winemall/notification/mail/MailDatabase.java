@@ -4,6 +4,7 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.mail.MailQueries.MailSummary;
 import com.winemall.test.Backends;
+import com.winemall.test.TestClock;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.util.List;
@@ -37,10 +38,10 @@ public final class MailDatabase {
                 .migrate();
         jdbc = JdbcClient.create(dataSource);
         transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
-        mails = new Mails(jdbc, UuidCreator::getTimeOrderedEpoch);
-        reminders = new OrderReminders(jdbc);
-        resends = new MailResends(jdbc);
-        queries = new MailQueries(jdbc);
+        mails = new Mails(jdbc, UuidCreator::getTimeOrderedEpoch, TestClock.RUNNING);
+        reminders = new OrderReminders(jdbc, TestClock.RUNNING);
+        resends = new MailResends(jdbc, TestClock.RUNNING);
+        queries = new MailQueries(jdbc, TestClock.RUNNING);
     }
 
     /// With empty tables.

@@ -23,6 +23,7 @@ import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.test.NeedsBackends;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ class BulkMailsIT {
         assertThat(claim(50)).hasSize(4);
         assertThat(database.count("status = 'WITHDRAWN' and last_error like '%unconfirmed%'"))
                 .isEqualTo(20);
-        database.jdbc.sql("update mail_allowance set since = now() - interval '25 hours'").update();
+        TestClock.RUNNING.advance(Duration.ofHours(25));
         writeMails(second, 1);
         assertThat(claim(50)).hasSize(1);
     }

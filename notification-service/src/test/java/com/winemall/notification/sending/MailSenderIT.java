@@ -21,6 +21,7 @@ import com.winemall.notification.sending.TestEmailGateway.Received;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -230,7 +231,11 @@ class MailSenderIT {
         database.write(List.of(mail));
         var outages = new AtomicInteger(1);
         var mails =
-                new MailClaims(database.jdbc, settings, () -> TestSettings.KOREAN_SHOP) {
+                new MailClaims(
+                        database.jdbc,
+                        settings,
+                        () -> TestSettings.KOREAN_SHOP,
+                        TestClock.RUNNING) {
                     @Override
                     Set<MailId> startSending(List<ClaimedMail> claimed) {
                         failWhile(outages);
@@ -324,6 +329,36 @@ class MailSenderIT {
     }
 
     @Test
+    void a_lease_ends_by_the_time_of_the_database_and_not_by_the_clock_of_the_shop() {
+        var settings = settings(Map.of());
+        var claims = TestSender.claims(database, settings);
+        database.write(mails(3));
+        var claimed = claim(settings, 3);
+        claims.startSending(List.of(claimed.getFirst()));
+
+        TestClock.RUNNING.advance(settings.lease().multipliedBy(2));
+
+        assertThat(claim(settings, 3)).isEmpty();
+        assertThat(claims.findInDoubt()).isEmpty();
+        assertThat(claims.startSending(claimed.subList(1, 3))).hasSize(2);
+    }
+
+    @Test
+    void a_postponed_mail_is_due_again_by_the_clock_of_the_shop() {
+        var settings = settings(Map.of());
+        var delay = Duration.ofMinutes(2);
+        database.write(mails(1));
+        var first = claim(settings, 1).getFirst();
+        var postponed = new Attempt(first, "subject", new SendResult.Postponed("throttled"), delay);
+        TestSender.claims(database, settings).finish(List.of(postponed));
+        assertThat(claim(settings, 1)).isEmpty();
+
+        TestClock.RUNNING.advance(delay);
+
+        assertThat(claim(settings, 1)).extracting(ClaimedMail::id).containsExactly(first.id());
+    }
+
+    @Test
     void a_slow_mail_does_not_delay_the_others() {
         var gate = new CountDownLatch(1);
         var slow = mailTo(database.customer("ko"));
@@ -395,7 +430,11 @@ class MailSenderIT {
         database.write(List.of(mail));
         var outages = new AtomicInteger(3);
         var mails =
-                new MailClaims(database.jdbc, settings, () -> TestSettings.KOREAN_SHOP) {
+                new MailClaims(
+                        database.jdbc,
+                        settings,
+                        () -> TestSettings.KOREAN_SHOP,
+                        TestClock.RUNNING) {
                     @Override
                     Set<MailId> finish(List<Attempt> attempts) {
                         failWhile(outages);

@@ -29,7 +29,7 @@ import com.winemall.notification.provider.SendResult;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
-import java.time.Clock;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -83,6 +83,20 @@ class MailsIT {
     }
 
     @Test
+    void mails_that_are_written_together_are_due_in_the_order_of_their_causes() {
+        var to = new Customer(database.customer("ko"));
+
+        database.write(List.of(about("c", 1, to), about("a", 1, to), about("b", 1, to)));
+
+        assertThat(
+                        database.jdbc
+                                .sql("select cause from mail order by due_at, cause desc")
+                                .query(String.class)
+                                .list())
+                .containsExactly("a", "b", "c");
+    }
+
+    @Test
     void an_older_version_that_arrives_late_is_left_out() {
         var to = new Customer(database.customer("ko"));
         var canceled = SomeMails.canceled(CancelReason.OVERDUE);
@@ -110,10 +124,10 @@ class MailsIT {
     @Test
     void waiting_mails_are_counted_by_kind_with_the_age_of_the_oldest() {
         var customer = database.customer("ko");
-        database.write(List.of(mailTo(customer), mailTo(customer), mailTo(newCustomer())));
         var age = Duration.ofSeconds(90);
         long began = System.nanoTime();
-        database.jdbc.sql("update mail set asked_at = now() - interval '90 seconds'").update();
+        database.write(List.of(mailTo(customer), mailTo(customer), mailTo(newCustomer())));
+        TestClock.RUNNING.advance(age);
 
         var waiting = database.queries.waiting();
 
@@ -241,6 +255,10 @@ class MailsIT {
         assertThat(database.queries.waiting().get(MailKind.PAYMENT_REMINDER).mails()).isEqualTo(1);
         assertThat(claim()).extracting(ClaimedMail::id).containsExactly(now.id());
         assertThat(database.summary(later).status()).isEqualTo(MailStatus.PENDING);
+
+        TestClock.RUNNING.advance(Duration.ofSeconds(60));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(later.id());
     }
 
     @Test
@@ -261,10 +279,7 @@ class MailsIT {
         var other = mailTo(database.customer("ko"));
         database.write(List.of(mail, other));
         var claimed = claim();
-        database.jdbc
-                .sql("update mail set expires_at = now() - interval '1 second' where id = :id")
-                .param("id", mail.id().value())
-                .update();
+        TestClock.RUNNING.advance(Duration.ofSeconds(61));
 
         assertThat(startSending(claimed)).containsExactly(other.id());
 
@@ -397,13 +412,11 @@ class MailsIT {
 
     @Test
     void settled_causes_are_deleted_after_a_day() {
-        settle("old", "new");
-        database.jdbc
-                .sql(
-                        "update settled_cause set settled_at = now() - interval '25 hours' where cause = 'old'")
-                .update();
+        settle("old");
+        TestClock.RUNNING.advance(Duration.ofHours(25));
+        settle("new");
 
-        new Housekeeping(List.of(), database.jdbc, Clock.systemUTC()).tidy(database.reminders);
+        new Housekeeping(List.of(), database.jdbc, TestClock.RUNNING).tidy(database.reminders);
 
         assertThat(database.jdbc.sql("select cause from settled_cause").query(String.class).list())
                 .containsExactly("new");
@@ -464,7 +477,7 @@ class MailsIT {
     }
 
     private static Instant in(int seconds) {
-        return Instant.now().plusSeconds(seconds);
+        return TestClock.now().plusSeconds(seconds);
     }
 
     private static Mail restock(String cause, CustomerId customer) {

@@ -7,9 +7,9 @@ import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.sending.MailClaims.Attempt;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -56,7 +56,6 @@ final class TestSender implements AutoCloseable {
                         results,
                         settings,
                         metrics,
-                        Clock.systemUTC(),
                         new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4));
         starts.start();
         results.start();
@@ -91,7 +90,8 @@ final class TestSender implements AutoCloseable {
     }
 
     static MailClaims claims(MailDatabase database, MailSettings settings) {
-        return new MailClaims(database.jdbc, settings, () -> TestSettings.KOREAN_SHOP);
+        return new MailClaims(
+                database.jdbc, settings, () -> TestSettings.KOREAN_SHOP, TestClock.RUNNING);
     }
 
     double count(String result) {
