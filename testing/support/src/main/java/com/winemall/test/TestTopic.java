@@ -1,23 +1,15 @@
 package com.winemall.test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
+
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -31,7 +23,24 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
 import tools.jackson.databind.json.JsonMapper;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /// Sends and reads messages of a topic, as another service would.
 public final class TestTopic<M extends Message> implements AutoCloseable {
@@ -39,43 +48,54 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    /// Shared by all tests of the JVM, because a client takes longer to connect than most tests
+    /// take to run. Their threads are daemons, so they need not be closed.
+    private static final SingletonSupplier<KafkaProducer<String, byte[]>> PRODUCER =
+            SingletonSupplier.of(TestTopic::producer);
+
+    private static final SingletonSupplier<Admin> ADMIN =
+            SingletonSupplier.of(
+                    () -> Admin.create(Map.of("bootstrap.servers", Backends.get().kafkaServers())));
+    private static final Map<String, List<TopicPartition>> PARTITIONS = new ConcurrentHashMap<>();
+
     private final String name;
     private final Topic<M> topic;
-    private final KafkaProducer<String, byte[]> producer;
-    private final KafkaConsumer<String, byte[]> consumer;
+    private final Map<TopicPartition, Long> starts;
     private final List<ConsumerRecord<String, byte[]>> read = new ArrayList<>();
     private final List<M> decoded = new ArrayList<>();
+    private volatile @Nullable KafkaConsumer<String, byte[]> consumer;
 
     private TestTopic(String name, Topic<M> topic) {
-        var servers = Backends.get().kafkaServers();
         this.name = name;
         this.topic = topic;
-        create(name, servers);
-        this.producer = producer();
-        this.consumer =
-                new KafkaConsumer<>(
-                        // Requests for offsets, and closing, wait for the fetch that is under way.
-                        Map.of("bootstrap.servers", servers, "fetch.max.wait.ms", 100),
-                        new StringDeserializer(),
-                        new ByteArrayDeserializer());
-        // A new topic's partitions are known a moment later.
-        var partitions =
-                awaitSoon("partitions of " + name)
-                        .until(() -> consumer.partitionsFor(name), known -> !known.isEmpty())
-                        .stream()
-                        .map(info -> new TopicPartition(name, info.partition()))
-                        .toList();
-        consumer.assign(partitions);
-        consumer.seekToEnd(partitions);
-        // Seeking is lazy; asking for the position executes it.
-        partitions.forEach(consumer::position);
+        this.starts = endOffsets(name);
     }
 
     static KafkaProducer<String, byte[]> producer() {
         return new KafkaProducer<>(
-                Map.of("bootstrap.servers", Backends.get().kafkaServers()),
+                Map.of("bootstrap.servers", Backends.get().kafkaServers(), "linger.ms", 0),
                 new StringSerializer(),
                 new ByteArraySerializer());
+    }
+
+    /// Connects at the first read, because many tests only send to a topic.
+    private synchronized KafkaConsumer<String, byte[]> consumer() {
+        if (consumer == null) {
+            consumer =
+                    new KafkaConsumer<>(
+                            // A partition that the fetch under way leaves out has to wait for its
+                            // end.
+                            Map.of(
+                                    "bootstrap.servers",
+                                    Backends.get().kafkaServers(),
+                                    "fetch.max.wait.ms",
+                                    100),
+                            new StringDeserializer(),
+                            new ByteArrayDeserializer());
+            consumer.assign(starts.keySet());
+            starts.forEach(consumer::seek);
+        }
+        return consumer;
     }
 
     /// Reads messages sent from now on.
@@ -123,7 +143,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
 
     /// Sends a record that need not be a valid message.
     public RecordMetadata sendRaw(String key, byte[] value, Map<String, String> headers) {
-        return confirmed(send(producer, name, key, value, headers));
+        return confirmed(send(PRODUCER.obtain(), name, key, value, headers));
     }
 
     static Future<RecordMetadata> send(
@@ -151,9 +171,14 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         return List.copyOf(decoded);
     }
 
-    /// All records read so far.
+    /// All records read so far. The first call reads up to the present end, so that a test which
+    /// expects no record does not pass only because the consumer has not connected yet.
     public List<ConsumerRecord<String, byte[]>> records() {
-        for (var record : consumer.poll(Duration.ofMillis(20))) {
+        return consumer == null ? recordsToEnd() : poll();
+    }
+
+    private List<ConsumerRecord<String, byte[]>> poll() {
+        for (var record : consumer().poll(Duration.ofMillis(20))) {
             read.add(record);
         }
         return List.copyOf(read);
@@ -161,14 +186,15 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
 
     /// All records up to the present end of the topic.
     public List<ConsumerRecord<String, byte[]>> recordsToEnd() {
-        var ends = consumer.endOffsets(consumer.assignment());
+        var ends = endOffsets(name);
         return awaitSoon("the end of " + name)
                 .until(
-                        this::records,
+                        this::poll,
                         _ ->
                                 ends.entrySet().stream()
                                         .allMatch(end ->
-                                                consumer.position(end.getKey()) >= end.getValue()));
+                                                consumer().position(end.getKey())
+                                                        >= end.getValue()));
     }
 
     /// Waits for the first matching message.
@@ -199,10 +225,12 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
                 Objects.requireNonNull(record.headers().lastHeader(name), name).value(), UTF_8);
     }
 
+    /// Does not wait for the fetch that is under way, because the consumer commits nothing.
     @Override
-    public void close() {
-        producer.close();
-        consumer.close();
+    public synchronized void close() {
+        if (consumer != null) {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
     }
 
     private M decode(ConsumerRecord<String, byte[]> record) {
@@ -210,9 +238,24 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         return JSON.readValue(record.value(), type);
     }
 
-    private static void create(String name, String servers) {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
-            admin.createTopics(List.of(new NewTopic(name, 4, (short) 1)))
+    private static Map<TopicPartition, Long> endOffsets(String name) {
+        var latest =
+                PARTITIONS.computeIfAbsent(name, TestTopic::create).stream()
+                        .collect(toMap(partition -> partition, _ -> OffsetSpec.latest()));
+        try {
+            var ends = ADMIN.obtain().listOffsets(latest).all();
+            return ends.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).entrySet().stream()
+                    .collect(toMap(Map.Entry::getKey, end -> end.getValue().offset()));
+        } catch (ExecutionException | InterruptedException | TimeoutException e) {
+            throw new IllegalStateException("no offsets of topic " + name, e);
+        }
+    }
+
+    /// Creates a topic unless it exists, and waits until the broker knows its partitions.
+    private static List<TopicPartition> create(String name) {
+        try {
+            ADMIN.obtain()
+                    .createTopics(List.of(new NewTopic(name, 4, (short) 1)))
                     .all()
                     .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -222,5 +265,8 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         } catch (InterruptedException | TimeoutException e) {
             throw new IllegalStateException("no topic " + name, e);
         }
+        return PRODUCER.obtain().partitionsFor(name).stream()
+                .map(info -> new TopicPartition(name, info.partition()))
+                .toList();
     }
 }
