@@ -1,14 +1,15 @@
 package com.winemall.test;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.TaskUtils;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 
 /// Runs the timers of a service at their usual intervals, and also when an interval has passed on
 /// the [TestClock]. As in a shipped service, a timer never runs twice at the same time.
@@ -17,7 +18,7 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final TestClock clock;
-    private final List<Timer> timers = new CopyOnWriteArrayList<>();
+    private final Map<Timer, ScheduledFuture<?>> timers = new ConcurrentHashMap<>();
 
     TestScheduler(TestClock clock) {
         this.clock = clock;
@@ -26,12 +27,14 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-        return super.scheduleWithFixedDelay(remembered(task, delay), delay);
+        var timer = new Timer(task, delay);
+        return remembered(timer, super.scheduleWithFixedDelay(timer, delay));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
-        return super.scheduleWithFixedDelay(remembered(task, delay), start, delay);
+        var timer = new Timer(task, delay);
+        return remembered(timer, super.scheduleWithFixedDelay(timer, start, delay));
     }
 
     @Override
@@ -46,8 +49,9 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
         if (!isRunning()) {
             return;
         }
+        timers.values().removeIf(ScheduledFuture::isCancelled);
         var runs =
-                timers.stream()
+                timers.keySet().stream()
                         .filter(timer -> timer.isDueAfter(passed))
                         .map(timer -> TaskUtils.decorateTaskWithErrorHandler(timer, null, true))
                         .map(this::submitCompletable)
@@ -55,10 +59,9 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
         CompletableFuture.allOf(runs).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    private Timer remembered(Runnable task, Duration interval) {
-        var timer = new Timer(task, interval);
-        timers.add(timer);
-        return timer;
+    private ScheduledFuture<?> remembered(Timer timer, ScheduledFuture<?> runs) {
+        timers.put(timer, runs);
+        return runs;
     }
 
     private final class Timer implements Runnable {
