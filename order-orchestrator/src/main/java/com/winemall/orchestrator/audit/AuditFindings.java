@@ -2,7 +2,9 @@ package com.winemall.orchestrator.audit;
 
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
+
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -15,8 +17,14 @@ import com.winemall.audit.order.Doubts;
 import com.winemall.audit.order.NoticedRewind;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.FreshIds;
+
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.annotation.Transactional;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +32,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
-import org.springframework.transaction.annotation.Transactional;
 
 /// The table `audit_finding`. A finding is identified by its rule and its subject until it is
 /// resolved. If the same violation comes back later, it is a new finding.
@@ -49,10 +54,12 @@ class AuditFindings {
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
+    private final Clock clock;
 
-    AuditFindings(JdbcClient jdbc, FreshIds ids) {
+    AuditFindings(JdbcClient jdbc, FreshIds ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
+        this.clock = clock;
     }
 
     /// Stores the violations of an audit, and resolves the findings that it no longer has. A check
@@ -104,13 +111,14 @@ class AuditFindings {
         jdbc.sql(
                         """
                         insert into audit_finding (id, rule, subject, detail, found_at)
-                        select id, :rule, subject, detail, clock_timestamp()
+                        select id, :rule, subject, detail, :now
                         from unnest(:ids::uuid[], :subjects::uuid[], :details::text[])
                             as found (id, subject, detail)
                         on conflict (rule, subject) where resolved_at is null
                             do update set detail = excluded.detail
                         """)
                 .param("rule", rule.name())
+                .param("now", utc(clock.instant()))
                 .param("ids", texts(details.entrySet(), _ -> ids.next()))
                 .param("subjects", texts(details.entrySet(), Map.Entry::getKey))
                 .param("details", texts(details.entrySet(), Map.Entry::getValue))
@@ -123,9 +131,9 @@ class AuditFindings {
                         .filter(it -> !subjects.contains(it.subject()) && scope.covers(it))
                         .toList();
         if (!resolved.isEmpty()) {
-            jdbc.sql(
-                            "update audit_finding set resolved_at = clock_timestamp() where id = any(:ids::uuid[])")
+            jdbc.sql("update audit_finding set resolved_at = :now where id = any(:ids::uuid[])")
                     .param("ids", texts(resolved, Finding::id))
+                    .param("now", utc(clock.instant()))
                     .update();
         }
     }
@@ -189,13 +197,14 @@ class AuditFindings {
         return jdbc.sql(
                                 """
                                 update audit_finding
-                                set acknowledged_at = clock_timestamp(), acknowledged_by = :by,
+                                set acknowledged_at = :now, acknowledged_by = :by,
                                     reason = :reason
                                 where id = :id and resolved_at is null and acknowledged_at is null
                                 """)
                         .param("id", id)
                         .param("reason", reason)
                         .param("by", by)
+                        .param("now", utc(clock.instant()))
                         .update()
                 == 1;
     }
@@ -204,12 +213,13 @@ class AuditFindings {
         jdbc.sql(
                         """
                         update audit_finding
-                        set repaired_at = clock_timestamp(), repaired_by = :by, repair = :repair
+                        set repaired_at = :now, repaired_by = :by, repair = :repair
                         where id = :id
                         """)
                 .param("id", id)
                 .param("repair", repair)
                 .param("by", by)
+                .param("now", utc(clock.instant()))
                 .update();
     }
 

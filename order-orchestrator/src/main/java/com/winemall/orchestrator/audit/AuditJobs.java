@@ -1,14 +1,20 @@
 package com.winemall.orchestrator.audit;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.UUID;
+
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Says which audit runs in the background, on which instance, and how far it is. All times are
-/// those of the database's clock.
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Says which audit runs in the background, on which instance, and how far it is. The lease has the
+/// database's time, on which all instances agree. The schedule has the time of the service's clock,
+/// like the results and the changes that are audited.
 @Component
 class AuditJobs {
 
@@ -19,9 +25,11 @@ class AuditJobs {
     static final Duration POSTPONEMENT_MAX = Duration.ofMinutes(5);
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    AuditJobs(JdbcClient jdbc) {
+    AuditJobs(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// All requests that wait are served by one run. A run that has begun serves none of them,
@@ -55,14 +63,14 @@ class AuditJobs {
                             percent = 0,
                             lease = gen_random_uuid(),
                             leased_until = now() + :lease::interval,
-                            due_at = case when due_at > now() then due_at else 'infinity' end,
-                            is_awaited = is_awaited and due_at > now()
+                            due_at = case when due_at > :now then due_at else 'infinity' end,
+                            is_awaited = is_awaited and due_at > :now
                         where leased_until <= now()
                           and (running is not null
                                or requested is not null
                                or :isAfterRewind and leased_until <= now() - :distance::interval
-                               or :isScheduled and due_at <= now()
-                                  and (is_awaited or due_at <= now() - :postponement::interval))
+                               or :isScheduled and due_at <= :now
+                                  and (is_awaited or due_at <= :now - :postponement::interval))
                         returning lease, running
                         """)
                 .param("least", (isAfterRewind ? AuditKind.EVERYTHING : AuditKind.SCHEDULED).name())
@@ -70,6 +78,7 @@ class AuditJobs {
                 .param("isAfterRewind", isAfterRewind)
                 .param("distance", AuditResults.RECHECK_DELAY.toString())
                 .param("isScheduled", isScheduled)
+                .param("now", utc(clock.instant()))
                 .param(
                         "postponement",
                         (timing.isReleaseStarting() ? POSTPONEMENT_MAX : Duration.ZERO).toString())
@@ -105,10 +114,10 @@ class AuditJobs {
                         """
                         update shop_audit
                         set running = null, lease = null, leased_until = now(), percent = 0,
-                            due_at = least(due_at, now() + :wait::interval)
+                            due_at = least(due_at, :dueAt)
                         where lease = :lease
                         """)
-                .param("wait", interval.toString())
+                .param("dueAt", utc(clock.instant().plus(interval)))
                 .param("lease", job.lease())
                 .update();
     }

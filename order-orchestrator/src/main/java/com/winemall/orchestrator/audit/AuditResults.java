@@ -1,20 +1,24 @@
 package com.winemall.orchestrator.audit;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The result of the last audit, and when the next one is due, by the clock of the database.
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+
+/// The result of the last audit, and when the next one is due.
 @Component
 class AuditResults {
 
@@ -22,20 +26,17 @@ class AuditResults {
     static final Duration RECHECK_DELAY = Duration.ofSeconds(30);
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    AuditResults(JdbcClient jdbc) {
+    AuditResults(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Makes the next audit due after this time at the latest, even while a release starts.
     void scheduleWithin(Duration delay) {
-        jdbc.sql(
-                        """
-                        update shop_audit
-                        set is_awaited = true,
-                            due_at = least(due_at, clock_timestamp() + :wait * interval '1 millisecond')
-                        """)
-                .param("wait", delay.toMillis())
+        jdbc.sql("update shop_audit set is_awaited = true, due_at = least(due_at, :dueAt)")
+                .param("dueAt", utc(clock.instant().plus(delay)))
                 .update();
     }
 
@@ -50,18 +51,16 @@ class AuditResults {
                 jdbc.sql("select rule from shop_audit_check where not holds")
                         .query(String.class)
                         .set();
+        var now = clock.instant();
         jdbc.sql(
                         """
                         update shop_audit
-                        set ran_at = clock_timestamp(),
-                            due_at = case
-                                when :recheck
-                                then least(due_at, clock_timestamp() + :wait * interval '1 millisecond')
-                                else due_at
-                            end
+                        set ran_at = :now,
+                            due_at = case when :recheck then least(due_at, :recheckAt) else due_at end
                         """)
+                .param("now", utc(now))
                 .param("recheck", !brokenBefore.containsAll(broken))
-                .param("wait", RECHECK_DELAY.toMillis())
+                .param("recheckAt", utc(now.plus(RECHECK_DELAY)))
                 .update();
         jdbc.sql("delete from shop_audit_check").update();
         jdbc.sql(

@@ -1,5 +1,7 @@
 package com.winemall.orchestrator.audit;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -7,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import com.winemall.audit.order.NoticedRewind;
 import com.winemall.contracts.CustomerId;
@@ -15,18 +18,9 @@ import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +31,19 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.test.web.servlet.client.RestTestClient;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /// Scheduled audits.
 @OrchestratorServiceTest
@@ -87,14 +94,14 @@ class AuditScheduleIT {
         services = new FakeServices();
         meters = new SimpleMeterRegistry();
         jdbc.sql("delete from shop_audit").update();
-        jdbc.sql("insert into shop_audit (due_at) values (now())").update();
+        jdbc.sql("insert into shop_audit (due_at) values (?)").param(utc(clock.instant())).update();
         results.save(List.of());
-        isDue();
     }
 
     @AfterEach
     void close() {
         services.close();
+        jdbc.sql("delete from audit_finding").update();
     }
 
     @Test
@@ -116,7 +123,7 @@ class AuditScheduleIT {
 
         assertThat(services.secrets()).containsExactly(SECRET);
         assertThat(services.authorizations()).containsExactly("Bearer good");
-        assertThat(dueIn()).isBetween(INTERVAL.minusSeconds(30), INTERVAL);
+        assertThat(dueIn()).isEqualTo(INTERVAL);
     }
 
     @Test
@@ -132,9 +139,24 @@ class AuditScheduleIT {
         assertThat(meters.find(AuditMetrics.HOLDS).gauges())
                 .hasSize(3 + OrderRule.ALL.size() + CopyRule.ALL.size());
         var before = age();
-        clock.advance(Duration.ofMinutes(20));
+        clock.advance(Duration.ofSeconds(20));
         schedule.runIfDue();
-        assertThat(age() - before).isCloseTo(1200, within(0.01));
+        assertThat(age() - before).isCloseTo(20, within(0.01));
+    }
+
+    @Test
+    void the_result_and_its_findings_have_the_time_of_the_services_clock() {
+        var wine = UUID.randomUUID();
+        services.says("products", Check.of(OF_PRODUCTS, List.of(new Violation(wine, "wrong"))));
+        clock.advance(Duration.ofDays(3));
+
+        schedule(INTERVAL).runIfDue();
+
+        assertThat(results.latest().ranAt()).isEqualTo(clock.instant());
+        assertThat(findings.unresolved())
+                .filteredOn(finding -> finding.subject().equals(wine))
+                .extracting(Finding::foundAt)
+                .containsExactly(clock.instant());
     }
 
     @Test
@@ -143,13 +165,13 @@ class AuditScheduleIT {
         var schedule = schedule(INTERVAL);
 
         schedule.runIfDue();
-        assertThat(dueIn()).isBetween(Duration.ZERO, RECHECK);
-        isDue();
+        assertThat(dueIn()).isEqualTo(RECHECK);
+        becomesDue();
         schedule.runIfDue();
 
-        assertThat(dueIn()).isBetween(INTERVAL.minusSeconds(30), INTERVAL);
+        assertThat(dueIn()).isEqualTo(INTERVAL);
         services.says("orders", Check.of(OF_ORDERS, List.of()));
-        isDue();
+        becomesDue();
         schedule.runIfDue();
         assertThat(holds(OF_ORDERS)).isEqualTo(1);
     }
@@ -161,7 +183,7 @@ class AuditScheduleIT {
 
         schedule.runIfDue();
         assertThat(services.secrets()).isEmpty();
-        passes(AuditJobs.LEASE);
+        leaseAgesBy(AuditJobs.LEASE);
         schedule.runIfDue();
 
         assertThat(services.secrets()).hasSize(1);
@@ -170,7 +192,7 @@ class AuditScheduleIT {
     @Test
     void an_expired_lease_does_not_change_the_schedule() {
         var late = jobs.claim(true, QUIET).orElseThrow();
-        passes(AuditJobs.LEASE);
+        leaseAgesBy(AuditJobs.LEASE);
         schedule(INTERVAL).runIfDue();
 
         jobs.finish(late, Duration.ZERO);
@@ -187,7 +209,7 @@ class AuditScheduleIT {
 
         assertThat(results.latest().checks()).isEmpty();
         assertThat(jobs.claim(true, QUIET)).isEmpty();
-        passes(RECHECK);
+        leaseAgesBy(RECHECK);
         assertThat(jobs.claim(true, QUIET)).isPresent();
     }
 
@@ -204,14 +226,14 @@ class AuditScheduleIT {
     @Test
     void a_requested_audit_also_schedules_a_recheck() {
         var broken = List.of(Check.notRun(OF_ORDERS, "one is wrong"));
-        isDueIn(INTERVAL);
+        runsWithoutResult();
 
         results.save(broken);
         var first = dueIn();
-        isDueIn(INTERVAL);
+        runsWithoutResult();
         results.save(broken);
 
-        assertThat(first).isBetween(Duration.ZERO, RECHECK);
+        assertThat(first).isEqualTo(RECHECK);
         assertThat(dueIn()).isGreaterThan(RECHECK);
     }
 
@@ -259,7 +281,7 @@ class AuditScheduleIT {
 
             await().untilAsserted(
                             () -> assertThat(results.latest().percentDone()).isBetween(1, 99));
-            passes(AuditJobs.LEASE);
+            leaseAgesBy(AuditJobs.LEASE);
             await().until(jobs::isLeased);
             assertThat(jobs.claim(true, QUIET)).isEmpty();
         } finally {
@@ -275,7 +297,7 @@ class AuditScheduleIT {
         jobs.request(AuditKind.CHANGES);
         var killed = jobs.claim(false, QUIET).orElseThrow();
 
-        passes(AuditJobs.LEASE);
+        leaseAgesBy(AuditJobs.LEASE);
         var next = jobs.claim(false, QUIET).orElseThrow();
 
         assertThat(next.kind()).isEqualTo(AuditKind.EVERYTHING);
@@ -327,7 +349,7 @@ class AuditScheduleIT {
         assertThat(services.secrets()).hasSize(1);
         assertThat(services.audited()).isEmpty();
         services.says("orders", Check.of(AuditRule.PAYMENT_MATCHES_PROVIDER, List.of()));
-        passes(RECHECK);
+        leaseAgesBy(RECHECK);
         schedule.runIfDue();
 
         assertThat(services.audited()).containsExactly(REWIND);
@@ -352,10 +374,10 @@ class AuditScheduleIT {
         results.scheduleWithin(Duration.ZERO);
         schedule.runIfDue();
         assertThat(services.secrets()).hasSize(1);
-        isDue();
+        becomesDue();
         schedule.runIfDue();
         assertThat(services.secrets()).hasSize(1);
-        passes(AuditJobs.POSTPONEMENT_MAX);
+        clock.advance(AuditJobs.POSTPONEMENT_MAX);
         schedule.runIfDue();
 
         assertThat(services.secrets()).hasSize(2);
@@ -377,9 +399,9 @@ class AuditScheduleIT {
 
     // Helpers.
 
-    private void passes(Duration time) {
-        jdbc.sql(
-                        "update shop_audit set due_at = due_at - :time::interval, leased_until = leased_until - :time::interval")
+    /// The lease has the database's time, which no test can advance.
+    private void leaseAgesBy(Duration time) {
+        jdbc.sql("update shop_audit set leased_until = leased_until - :time::interval")
                 .param("time", time.toString())
                 .update();
     }
@@ -415,24 +437,19 @@ class AuditScheduleIT {
                 .exchange();
     }
 
-    private void isDue() {
-        isDueIn(Duration.ofSeconds(-1));
+    private void becomesDue() {
+        clock.advance(dueIn());
     }
 
-    private void isDueIn(Duration wait) {
-        jdbc.sql(
-                        "update shop_audit set due_at = clock_timestamp() + :wait * interval '1 millisecond'")
-                .param("wait", wait.toMillis())
-                .update();
+    /// Leaves the next audit due after the interval.
+    private void runsWithoutResult() {
+        becomesDue();
+        jobs.finish(jobs.claim(true, QUIET).orElseThrow(), INTERVAL);
     }
 
     private Duration dueIn() {
-        return Duration.ofMillis(
-                jdbc.sql(
-                                "select extract(epoch from due_at - clock_timestamp()) * 1000 from shop_audit")
-                        .query(Double.class)
-                        .single()
-                        .longValue());
+        var dueAt = jdbc.sql("select due_at from shop_audit").query(OffsetDateTime.class).single();
+        return Duration.between(clock.instant(), dueAt.toInstant());
     }
 
     private double holds(AuditRule rule) {

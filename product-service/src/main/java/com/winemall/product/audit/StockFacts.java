@@ -5,6 +5,7 @@ import com.winemall.audit.AuditFacts;
 import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.OrderId;
 import com.winemall.product.stock.OpenOrders;
+
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -47,7 +48,7 @@ class StockFacts {
                 where order_id > :after
                   and (:all or order_id = any(:ids::uuid[]))
                   and (state in ('WAITING', 'COMMITTED')
-                       or state = 'HELD' and expires_at > clock_timestamp())
+                       or state = 'HELD' and expires_at > :now)
                 group by order_id
                 order by order_id
                 limit :limit
@@ -67,7 +68,7 @@ class StockFacts {
                            - (select coalesce(sum(m.quantity), 0)
                               from stock_movement m
                               where m.product_id = e.product_id and m.kind in ('COUNTER', 'CORRECTED')
-                                and m.quantity < 0 and m.at > now() - interval '1 minute') as earmarked
+                                and m.quantity < 0 and m.at > :now - interval '1 minute') as earmarked
                 from (select sale_id, product_id, quantity + taken as quantity
                       from stock_allotment
                       where state = 'OPEN') a
@@ -94,10 +95,10 @@ class StockFacts {
                 from stock_allotment a
                 cross join lateral (
                     select coalesce(sum(quantity)
-                                        filter (where state = 'HELD' and expires_at > now()), 0)
+                                        filter (where state = 'HELD' and expires_at > :now), 0)
                                as held,
                            coalesce(sum(quantity)
-                                        filter (where state = 'HELD' and expires_at <= now()), 0)
+                                        filter (where state = 'HELD' and expires_at <= :now), 0)
                                as overdue,
                            coalesce(sum(quantity) filter (where state = 'COMMITTED'), 0) as sold,
                            max(updated_at) as since

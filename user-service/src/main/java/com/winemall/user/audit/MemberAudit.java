@@ -8,10 +8,12 @@ import com.winemall.contracts.OrderId;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.PaidOrderListener;
 import com.winemall.user.member.LeaveHandler;
-import java.util.UUID;
+
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.support.TransactionOperations;
+
+import java.util.UUID;
 
 /// What the audit of the whole shop compares with the other services to find lost events, and this
 /// service's part in the repairs.
@@ -47,7 +49,7 @@ class MemberAudit {
                            case when grade = 'VIP'
                                  and (select min(noted_at)
                                       from order_bottles where member_id = member.id)
-                                     > now() - interval '30 days'
+                                     > :now - interval '30 days'
                                 then 'BECAME_VIP' end], null) as items
                 from member left join member_change using (id)
                 where id > :after and (:all or id = any(:ids::uuid[]))

@@ -1,17 +1,21 @@
 package com.winemall.user.grade;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
 
 /// The table `order_bottles`. The bottles of an order can only fall, so messages may arrive in any
 /// order and more than once.
@@ -19,9 +23,11 @@ import org.springframework.stereotype.Repository;
 public class OrderBottles {
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    OrderBottles(JdbcClient jdbc) {
+    OrderBottles(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Stores the bottles of these orders, unless fewer are stored already. The row of a member who
@@ -33,8 +39,8 @@ public class OrderBottles {
         return jdbc.sql(
                         """
                         with stored as (
-                            insert into order_bottles (order_id, member_id, bottles)
-                            select order_id, member.id, bottles
+                            insert into order_bottles (order_id, member_id, bottles, noted_at)
+                            select order_id, member.id, bottles, :now
                             from unnest(:orders::uuid[], :members::uuid[], :bottles::integer[])
                                 as news (order_id, member_id, bottles)
                             left join member on member.id = news.member_id
@@ -48,6 +54,7 @@ public class OrderBottles {
                         where member_id is not null
                         order by member_id
                         """)
+                .param("now", utc(clock.instant()))
                 .param("orders", texts(orders, Row::orderId))
                 .param("members", texts(orders, Row::paidBy))
                 .param("bottles", texts(orders, it -> it.bottles().count()))

@@ -1,20 +1,26 @@
 package com.winemall.user.member;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import java.util.Collection;
+
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+
+import java.time.Clock;
+import java.util.Collection;
 
 /// The table `member_change`, and the versions of members.
 @Repository
 public class MemberChanges {
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    MemberChanges(JdbcClient jdbc) {
+    MemberChanges(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Notes that an event about each of these members is published now.
@@ -22,11 +28,12 @@ public class MemberChanges {
         jdbc.sql(
                         """
                         insert into member_change (id, changed_at)
-                        select distinct id, now() from unnest(:ids::uuid[]) as changed (id)
+                        select distinct id, :now from unnest(:ids::uuid[]) as changed (id)
                         order by id
                         on conflict (id) do update set changed_at = excluded.changed_at
                         """)
                 .param("ids", texts(members, id -> id))
+                .param("now", utc(clock.instant()))
                 .update();
     }
 
