@@ -2,17 +2,17 @@ package com.winemall.orchestrator;
 
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
-import java.lang.annotation.Target;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 
 /// The whole service, started once for all tests, with a clock that the tests control.
 @Retention(RetentionPolicy.RUNTIME)
@@ -27,7 +27,7 @@ public @interface OrchestratorServiceTest {
 
         @Bean
         TestClock testClock() {
-            return new TestClock(Instant.now().truncatedTo(ChronoUnit.MICROS));
+            return new TestClock(TestClock.now());
         }
     }
 }

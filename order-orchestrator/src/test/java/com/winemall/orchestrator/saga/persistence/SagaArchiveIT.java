@@ -1,6 +1,7 @@
 package com.winemall.orchestrator.saga.persistence;
 
 import static com.winemall.orchestrator.OtherServices.WINE;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +29,7 @@ import com.winemall.orchestrator.saga.Sagas;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-import java.util.List;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,12 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import java.time.Duration;
+import java.util.List;
 
 @OrchestratorServiceTest
 @Tag("slow")
@@ -80,14 +85,18 @@ class SagaArchiveIT {
     @Test
     void only_sagas_that_ended_ninety_days_ago_are_removed_and_their_timelines_stay() {
         var old = paidOrder();
+        clock.advance(Duration.ofDays(2));
         var recent = paidOrder();
         var open = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
         var timeline = timeline(old);
         var saga = queries.find(old.orderId()).orElseThrow().saga();
 
-        archiveAfter(89, recent);
-        archiveAfter(91, open);
-        archiveAfter(91, old);
+        // The timer changes a saga that is under way whenever the clock advances.
+        jdbc.sql("update saga set updated_at = updated_at - interval '91 days' where order_id = ?")
+                .param(open.orderId().value())
+                .update();
+        housekeeping.tidy(archive);
+        archiveAfter(89);
 
         assertThat(rows("saga", old) + rows("saga_log", old)).isZero();
         assertThat(rows("saga", recent) + rows("saga", open)).isEqualTo(2);
@@ -103,7 +112,7 @@ class SagaArchiveIT {
         handler.handle(
                 List.of(new EventReceived(order), new EventReceived(mall.cancelRequest(order))));
 
-        archiveAfter(91, order);
+        archiveAfter(91);
 
         assertThat(rows("saga", order)).isZero();
         assertThat(rows("archived_saga", order)).isOne();
@@ -113,7 +122,7 @@ class SagaArchiveIT {
     void a_late_copy_of_the_first_event_does_not_start_the_saga_again(@Autowired Sagas sagas) {
         var order = paidOrder();
         var saga = queries.find(order.orderId()).orElseThrow().saga();
-        archiveAfter(91, order);
+        archiveAfter(91);
 
         assertThatThrownBy(() -> sagas.insert(List.of(saga), clock.instant()))
                 .isInstanceOf(ConcurrencyFailureException.class);
@@ -132,9 +141,9 @@ class SagaArchiveIT {
         var now = clock.instant();
         var left = List.of(new ReducedLine(WINE, 1, 0));
 
-        archiveAfter(91, order);
+        archiveAfter(91);
         handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now, null));
-        archiveAfter(91, order);
+        archiveAfter(91);
         var reduced =
                 handle(
                         new OrderReduced(
@@ -147,10 +156,10 @@ class SagaArchiveIT {
                                 now,
                                 null,
                                 false));
-        archiveAfter(91, order);
+        archiveAfter(91);
         var reductions = queries.reductions(List.of(id));
         handle(new PaymentChargedBack(id, 7, 1_000, false, now));
-        archiveAfter(91, order);
+        archiveAfter(91);
         var cancelled = handle(mall.cancelRequest(order));
 
         assertThat(reduced.messages()).singleElement().isInstanceOf(ReduceStock.class);
@@ -172,11 +181,8 @@ class SagaArchiveIT {
         return handler.handle(List.of(new EventReceived(event))).getFirst().orElseThrow();
     }
 
-    private void archiveAfter(int days, OrderPlaced order) {
-        jdbc.sql(
-                        "update saga set updated_at = updated_at - ? * interval '1 day' where order_id = ?")
-                .params(days, order.orderId().value())
-                .update();
+    private void archiveAfter(int days) {
+        clock.advance(Duration.ofDays(days));
         housekeeping.tidy(archive);
     }
 
