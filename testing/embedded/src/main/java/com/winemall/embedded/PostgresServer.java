@@ -1,11 +1,13 @@
 package com.winemall.embedded;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
+
 import javax.sql.DataSource;
 
 /// A PostgreSQL server process that listens on localhost and accepts any password. It keeps running
@@ -27,6 +29,16 @@ public final class PostgresServer implements AutoCloseable {
     /// @param log log file, appended to
     /// @throws UncheckedIOException if it is not ready in time
     public static PostgresServer start(Path binaries, Path data, int port, Path log) {
+        return start(binaries, data, port, log, "on");
+    }
+
+    /// Like [#start], for data that are thrown away afterwards. A commit does not wait for the
+    /// disk, so a crash of the machine would damage them.
+    public static PostgresServer startWithoutSync(Path binaries, Path data, int port, Path log) {
+        return start(binaries, data, port, log, "off");
+    }
+
+    private static PostgresServer start(Path binaries, Path data, int port, Path log, String sync) {
         try {
             return new PostgresServer(
                     EmbeddedPostgres.builder()
@@ -41,9 +53,9 @@ public final class PostgresServer implements AutoCloseable {
                             .setLocaleConfig("locale", "C.UTF-8")
                             .setServerConfig("listen_addresses", "127.0.0.1")
                             // The library turns these off for faster tests.
-                            .setServerConfig("fsync", "on")
+                            .setServerConfig("fsync", sync)
                             .setServerConfig("synchronous_commit", "on")
-                            .setServerConfig("full_page_writes", "on")
+                            .setServerConfig("full_page_writes", sync)
                             .setServerConfig("max_connections", "200")
                             .setServerConfig("shared_buffers", "64MB")
                             .setServerConfig("max_wal_size", "2GB")
