@@ -1,5 +1,11 @@
 package com.winemall.allinone;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,16 +16,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
-import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
-import org.springframework.context.EnvironmentAware;
-import org.springframework.core.env.Environment;
 
 /// Applies only auto-configurations of libraries that the service has when it runs alone. On the
 /// shared class path every service would otherwise also get the JPA, Redis and gateway of the
 /// others.
 final class OwnLibrariesFilter implements AutoConfigurationImportFilter, EnvironmentAware {
+
+    /// The property that names the list of a program's libraries on the class path.
+    static final String LIBRARIES = "all-in-one.libraries";
 
     private static final Map<String, String> JARS = new ConcurrentHashMap<>();
 
@@ -27,7 +31,7 @@ final class OwnLibrariesFilter implements AutoConfigurationImportFilter, Environ
 
     @Override
     public void setEnvironment(Environment environment) {
-        libraries = librariesOf(environment.getRequiredProperty("spring.application.name"));
+        libraries = librariesIn(environment.getRequiredProperty(LIBRARIES));
     }
 
     @Override
@@ -41,8 +45,7 @@ final class OwnLibrariesFilter implements AutoConfigurationImportFilter, Environ
     }
 
     /// The file names in `BOOT-INF/classpath.idx` of the service's own jar.
-    private static Set<String> librariesOf(String service) {
-        var index = Service.directory(service) + "classpath.idx";
+    private static Set<String> librariesIn(String index) {
         var stream = OwnLibrariesFilter.class.getClassLoader().getResourceAsStream(index);
         try (var lines =
                 new BufferedReader(

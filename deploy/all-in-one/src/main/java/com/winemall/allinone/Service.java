@@ -7,6 +7,7 @@ import com.winemall.orchestrator.OrchestratorApplication;
 import com.winemall.order.OrderApplication;
 import com.winemall.product.ProductApplication;
 import com.winemall.user.UserApplication;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ enum Service {
 
     /// The directory on the shared class path into which the build extracts a service's jar, with
     /// its configuration and migrations.
-    static String directory(String id) {
+    private String directory() {
         return "services/" + id + "-exec/";
     }
 
@@ -64,18 +65,20 @@ enum Service {
     }
 
     /// Properties that are needed because the class path is shared. Spring chooses HTTP clients by
-    /// the libraries that it finds, so without the second and third property the services would use
+    /// the libraries that it finds, so without the two properties about them the services would use
     /// the gateway's client.
     private List<String> properties() {
-        var location = "--spring.config.location=classpath:/" + directory(id);
+        var location = "--spring.config.location=classpath:/" + directory();
+        var libraries = "--" + OwnLibrariesFilter.LIBRARIES + "=" + directory() + "classpath.idx";
         return this == GATEWAY
-                ? List.of(location)
+                ? List.of(location, libraries)
                 : List.of(
                         location,
+                        libraries,
                         "--spring.http.clients.imperative.factory=jdk",
                         "--spring.autoconfigure.exclude=org.springframework.boot.http.client"
                                 + ".autoconfigure.reactive.ReactiveHttpClientAutoConfiguration",
-                        "--winemall.migrations-directory=" + directory(id) + "db/migration");
+                        "--winemall.migrations-directory=" + directory() + "db/migration");
     }
 
     private static Stream<String> expanded(String argument) {

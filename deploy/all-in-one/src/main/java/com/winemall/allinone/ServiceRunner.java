@@ -1,10 +1,5 @@
 package com.winemall.allinone;
 
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,7 +8,14 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Runs one service. If the start fails it is repeated, as a cluster restarts a container. The
 /// other services go on meanwhile.
@@ -24,6 +26,7 @@ final class ServiceRunner {
 
     private final Service service;
     private final String[] arguments;
+    private final ApplicationContextInitializer<?> initializer;
     private final Semaphore starting;
     private final Thread thread;
     private final Semaphore restarts = new Semaphore(0);
@@ -36,9 +39,14 @@ final class ServiceRunner {
 
     /// @param arguments of the program
     /// @param starting a permit is held while the service starts
-    ServiceRunner(Service service, String[] arguments, Semaphore starting) {
+    ServiceRunner(
+            Service service,
+            String[] arguments,
+            ApplicationContextInitializer<?> initializer,
+            Semaphore starting) {
         this.service = service;
         this.arguments = arguments;
+        this.initializer = initializer;
         this.starting = starting;
         this.thread = new Thread(this::run, service.id);
         thread.setContextClassLoader(new ServiceClassLoader(service.id));
@@ -88,6 +96,7 @@ final class ServiceRunner {
             while (true) {
                 restarts.drainPermits();
                 last = attempt(requested.get());
+                firstAttempt.countDown();
                 if (last.context() == null) {
                     restarts.tryAcquire(RETRY_DELAY.toSeconds(), TimeUnit.SECONDS);
                 } else {
@@ -98,6 +107,8 @@ final class ServiceRunner {
             }
         } catch (InterruptedException _) {
             log.atDebug().addKeyValue("target", service.id).log("service stopping");
+        } finally {
+            firstAttempt.countDown();
         }
     }
 
@@ -109,6 +120,7 @@ final class ServiceRunner {
             application.setRegisterShutdownHook(false);
             application.addInitializers(context ->
                     context.addBeanFactoryPostProcessor(ServiceRunner::removeReactorHook));
+            application.addInitializers(initializer);
             return new Attempt(number, application.run(service.arguments(arguments)));
         } catch (RuntimeException e) {
             log.atError()
@@ -118,7 +130,6 @@ final class ServiceRunner {
             return new Attempt(number, null);
         } finally {
             starting.release();
-            firstAttempt.countDown();
         }
     }
 
