@@ -37,10 +37,10 @@
     <module>testing/simulation</module>
     <module>pages</module>
     <module>gateway</module>
-    <module>pages/tests</module>
     <module>deploy/all-in-one</module>
     <module>tools/simulators</module>
     <module>tools/local-mall</module>
+    <module>testing/shop</module>
     <module>testing/whole-shop</module>
     <module>deploy/k8s</module>
     <module>testing/release</module>

@@ -141,7 +141,7 @@
         </dependency>
         <dependency>
           <groupId>com.winemall</groupId>
-          <artifactId>pages-tests</artifactId>
+          <artifactId>shop-tests</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -1,5 +1,5 @@
 /// The shop's web pages, as built by the module `pages`. The gateway serves them because the login
-/// cookies need the pages and the API on one origin. Their tests are in `pages/tests`.
+/// cookies need the pages and the API on one origin. Their tests are in `testing/shop`.
 @ApplicationModule(
         allowedDependencies = {"authentication", "ratelimit", "routing", "server", "shared"})
 @NullMarked

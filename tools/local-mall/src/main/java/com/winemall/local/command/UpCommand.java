@@ -9,19 +9,22 @@ import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
 import com.winemall.local.parts.Settings;
 import com.winemall.local.wines.SampleShop;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// Starts all parts and returns when they are ready.
 @Command(
@@ -185,7 +188,7 @@ public final class UpCommand implements Runnable {
             return;
         }
         try {
-            new SampleShop(context.mall(), context.adminToken(), out).fill();
+            new SampleShop(context.mall(), context.adminToken(), Clock.systemUTC(), out).fill();
             Files.createFile(done);
         } catch (UnexpectedAnswer | UncheckedIOException | IOException e) {
             throw new Failure("The sample wines are not complete, because " + e.getMessage());

@@ -2,9 +2,10 @@ package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedAnswer;
+
 import java.io.PrintWriter;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -22,11 +23,13 @@ public final class SampleShop {
 
     private final MallClient mall;
     private final String admin;
+    private final Clock clock;
     private final PrintWriter out;
 
-    public SampleShop(MallClient mall, String adminToken, PrintWriter out) {
+    public SampleShop(MallClient mall, String adminToken, Clock clock, PrintWriter out) {
         this.mall = mall.patient();
         this.admin = adminToken;
+        this.clock = clock;
         this.out = out;
     }
 
@@ -50,7 +53,7 @@ public final class SampleShop {
     }
 
     private void release(String wine) {
-        var now = Instant.now();
+        var now = clock.instant();
         var release =
                 Map.of(
                         "name",

@@ -1,0 +1,82 @@
+package com.winemall.shop;
+
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.MallClient.Answer;
+import com.winemall.test.TestClock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/// Calls the API as one member, who logs in again when the clock has passed the access token's end.
+public final class Login {
+
+    /// An access token is valid for 15 minutes.
+    private static final Duration TOKEN_USED_FOR = Duration.ofMinutes(14);
+
+    private final MallClient gateway;
+    private final String email;
+    private final String password;
+    private String token = "";
+    private Instant renewAt = Instant.MIN;
+
+    Login(MallClient gateway, String email, String password) {
+        this.gateway = gateway;
+        this.email = email;
+        this.password = password;
+    }
+
+    /// @param token an access token that was just issued
+    Login(MallClient gateway, String email, String password, String token) {
+        this(gateway, email, password);
+        use(token);
+    }
+
+    public String email() {
+        return email;
+    }
+
+    public String password() {
+        return password;
+    }
+
+    public synchronized String token() {
+        if (TestClock.now().isAfter(renewAt)) {
+            use(gateway.login(email, password));
+        }
+        return token;
+    }
+
+    public Answer get(String path) {
+        return gateway.get(path, token());
+    }
+
+    public Answer post(String path, Object body) {
+        return gateway.post(path, token(), body);
+    }
+
+    public Answer post(String path, Object body, Map<String, String> headers) {
+        return gateway.post(path, token(), body, headers);
+    }
+
+    public Answer put(String path, Object body) {
+        return gateway.put(path, token(), body);
+    }
+
+    public Answer patch(String path, Object body) {
+        return gateway.patch(path, token(), body);
+    }
+
+    public Answer delete(String path) {
+        return gateway.delete(path, token());
+    }
+
+    public Answer delete(String path, Object body) {
+        return gateway.delete(path, token(), body);
+    }
+
+    private void use(String newToken) {
+        token = newToken;
+        renewAt = TestClock.now().plus(TOKEN_USED_FOR);
+    }
+}

@@ -1,0 +1,210 @@
+package com.winemall.shop;
+
+import static com.winemall.shop.Shop.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/// The shop's administrator, who does through the API what the console does. After each test, the
+/// wines and sales of that test leave the shelf, and the settings get their former values.
+public final class Merchant {
+
+    private static final Duration SALE_LENGTH = Duration.ofHours(1);
+    private static final Duration CAMPAIGN_LENGTH = Duration.ofHours(1);
+
+    private final Shop shop;
+    private final Login login;
+    private final AtomicInteger names = new AtomicInteger();
+    private final Deque<Runnable> undoing = new ArrayDeque<>();
+
+    Merchant(Shop shop, Login login) {
+        this.shop = shop;
+        this.login = login;
+    }
+
+    public Login login() {
+        return login;
+    }
+
+    public JsonNode read(String path) {
+        return login.get(path).expect(200).body();
+    }
+
+    /// Sends a request that the shop has to accept, and returns the answer.
+    public JsonNode post(String path, Map<String, ?> body) {
+        return login.post(path, body).expect(200, 201, 202).body();
+    }
+
+    public Wine addWine(int bottles) {
+        return addWine(bottles, Map.of());
+    }
+
+    /// @param more further fields of `POST /api/products`, or other values for the usual ones
+    public Wine addWine(int bottles, Map<String, ?> more) {
+        var usual =
+                Map.of(
+                        "name",
+                        "Cuvée " + names.incrementAndGet(),
+                        "producer",
+                        "Domaine Exemple",
+                        "type",
+                        "RED",
+                        "country",
+                        "France",
+                        "price",
+                        Wine.PRICE,
+                        "initialStock",
+                        bottles);
+        var wine = new Wine(create("/api/products", usual, more));
+        afterTest(() -> login.patch(wine.path(), Map.of("status", "ARCHIVED")).expect(200, 404));
+        return wine;
+    }
+
+    /// Records bottles that have come into the cellar.
+    public void receive(Wine wine, int bottles) {
+        post(
+                wine.path() + "/receipts",
+                Map.of("quantity", bottles, "reference", UUID.randomUUID()));
+    }
+
+    public Stock stockOf(Wine wine) {
+        var stock = read(wine.path() + "/stock");
+        return new Stock(stock.get("available").asInt(), stock.get("held").asInt());
+    }
+
+    public void awaitStock(Wine wine, Stock expected) {
+        eventually().untilAsserted(() -> assertThat(stockOf(wine)).isEqualTo(expected));
+    }
+
+    /// Plans a sale that lasts an hour. It is a release unless `more` names another `kind`.
+    ///
+    /// @param more further fields of `POST /api/events`, or other values for the usual ones
+    public Sale planSale(Wine wine, int bottles, Instant start, Map<String, ?> more) {
+        var startsAt = start.truncatedTo(ChronoUnit.SECONDS);
+        var usual =
+                Map.of(
+                        "name",
+                        "Sale " + names.incrementAndGet(),
+                        "productId",
+                        wine.id(),
+                        "quantity",
+                        bottles,
+                        "startsAt",
+                        startsAt,
+                        "endsAt",
+                        startsAt.plus(SALE_LENGTH));
+        var planned = post("/api/events", with(usual, more));
+        var sale =
+                new Sale(
+                        planned.get("id").asString(),
+                        Instant.parse(planned.get("startsAt").asString()),
+                        Instant.parse(planned.get("endsAt").asString()));
+        afterTest(() -> login.post(sale.path() + "/close", Map.of()).expect(200, 404, 409));
+        return sale;
+    }
+
+    /// Plans a sale that starts now, and returns when it is open.
+    public Sale openSale(Wine wine, int bottles, Map<String, ?> more) {
+        var sale = planSale(wine, bottles, shop.now(), more);
+        awaitStatus(sale, "OPEN");
+        return sale;
+    }
+
+    public void awaitStatus(Sale sale, String status) {
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(read(sale.path()).get("status").asString()).isEqualTo(status));
+    }
+
+    /// Starts a campaign that lasts an hour, and returns its id.
+    ///
+    /// @param discount of each coupon, in minor units
+    /// @param more further fields of `POST /api/coupon-campaigns`
+    public String startCampaign(int coupons, long discount, Map<String, ?> more) {
+        var usual =
+                Map.of(
+                        "name",
+                        "Campaign " + names.incrementAndGet(),
+                        "discount",
+                        Map.of("type", "AMOUNT", "value", discount),
+                        "quantity",
+                        coupons,
+                        "validUntil",
+                        shop.now().plus(CAMPAIGN_LENGTH));
+        var id = create("/api/coupon-campaigns", usual, more);
+        afterTest(() ->
+                post(
+                        "/api/coupon-campaigns/" + id + "/close",
+                        Map.of("reason", "The test is over.")));
+        return id;
+    }
+
+    /// Offers payment at pick-up and by transfer, besides cards.
+    public void offerAllWaysToPay() {
+        var ways = List.of("PROVIDER", "AT_PICKUP", "TRANSFER");
+        changeSettings(
+                "waysToPay",
+                section -> {
+                    var offered = section.putArray("offered");
+                    ways.forEach(way -> offered.addObject().put("way", way));
+                    section.putObject("account")
+                            .put("bank", "Example Bank")
+                            .put("number", "000-000-000000")
+                            .put("holder", "WineMall");
+                });
+    }
+
+    /// Changes a section of the shop's settings until the test ends. order-service uses the change
+    /// at once, and the other services within a second or two.
+    ///
+    /// @param section its name in the answer of `GET /api/settings`
+    public void changeSettings(String section, Consumer<ObjectNode> change) {
+        var before = (ObjectNode) read("/api/settings").get("settings").get(section);
+        var after = before.deepCopy();
+        change.accept(after);
+        save(section, after);
+        afterTest(() -> save(section, before));
+    }
+
+    /// Registers a step that undoes a change of the test. The last one registered runs first.
+    public void afterTest(Runnable step) {
+        undoing.push(step);
+    }
+
+    void tidyUp() {
+        while (!undoing.isEmpty()) {
+            undoing.pop().run();
+        }
+    }
+
+    private void save(String section, JsonNode value) {
+        var version = read("/api/settings").at("/settings/version");
+        var path = "/api/settings/" + section.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+        login.put(path, Map.of("basedOn", version, "value", value)).expect(200);
+    }
+
+    private String create(String path, Map<String, ?> usual, Map<String, ?> more) {
+        return post(path, with(usual, more)).get("id").asString();
+    }
+
+    private static Map<String, Object> with(Map<String, ?> usual, Map<String, ?> more) {
+        Map<String, Object> all = new HashMap<>(usual);
+        all.putAll(more);
+        return all;
+    }
+}

@@ -1,0 +1,72 @@
+package com.winemall.shop;
+
+import static com.winemall.shop.Shop.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.local.client.MallClient.Answer;
+
+import tools.jackson.databind.JsonNode;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// An order as its customer sees it. Each method asks the shop again.
+public record Order(Shopper customer, String id) {
+
+    public String path() {
+        return "/api/orders/" + id;
+    }
+
+    public JsonNode read() {
+        return customer.login().get(path()).expect(200).body();
+    }
+
+    public String status() {
+        return read().get("status").asString();
+    }
+
+    /// In minor units.
+    public long total() {
+        return read().get("total").asLong();
+    }
+
+    public Instant paymentDueAt() {
+        return Instant.parse(read().get("paymentDueAt").asString());
+    }
+
+    public Order awaitStatus(String status) {
+        eventually().untilAsserted(() -> assertThat(status()).as(path()).isEqualTo(status));
+        return this;
+    }
+
+    /// Waits until the order can be paid, pays it by card, and returns when it is paid.
+    public Order pay() {
+        awaitStatus("NOTPAYED");
+        tryToPay("tok_ok").expect(200, 202);
+        return awaitStatus("PREPARING");
+    }
+
+    /// @param card the token of one of the payment simulator's test cards
+    public Answer tryToPay(String card) {
+        return customer.login().post(path() + "/payment", Map.of("method", "CARD", "token", card));
+    }
+
+    public void cancel() {
+        customer.login().post(path() + "/cancellation", Map.of()).expect(202);
+    }
+
+    /// Waits until the timeline, which tells the customer what has happened, gives this reason.
+    public void awaitReason(String reason) {
+        eventually().untilAsserted(() -> assertThat(reasons()).contains(reason));
+    }
+
+    private List<String> reasons() {
+        return customer.login()
+                .get(path() + "/timeline")
+                .expect(200)
+                .body()
+                .findValuesAsString("reason");
+    }
+}

@@ -1,0 +1,172 @@
+package com.winemall.shop;
+
+import com.winemall.allinone.Services;
+import com.winemall.embedded.FreePorts;
+import com.winemall.simulators.SimulatorsApplication;
+import com.winemall.test.Backends;
+import com.winemall.test.RunningClock;
+import com.winemall.test.TestClock;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.FileSystemUtils;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// Runs the seven services and the simulators of their providers in this JVM, with the settings of
+/// the local mall. They use free ports, the [Backends] and the [RunningClock].
+final class Programs implements AutoCloseable {
+
+    private static final List<String> SERVICES =
+            List.of(
+                    "user-service",
+                    "product-service",
+                    "order-service",
+                    "coupon-service",
+                    "order-orchestrator",
+                    "notification-service");
+    private static final List<String> SIMULATORS =
+            List.of("mailbox", "factory", "payments", "beacon");
+
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+    private final Path data = temporaryDirectory();
+    private final List<ConfigurableApplicationContext> simulators;
+    private final Services services;
+
+    /// Returns when all programs have started.
+    ///
+    /// @throws IllegalStateException if a service does not start
+    Programs() {
+        Services.prepareJvm();
+        // The servers and the simulators start at the same time, because each takes seconds.
+        var kafka = CompletableFuture.supplyAsync(Backends.get()::kafkaServers);
+        var redis = CompletableFuture.supplyAsync(Backends.get()::redisPort);
+        simulators = SIMULATORS.stream().map(this::startSimulator).toList();
+        services =
+                new Services(
+                        serviceArguments(kafka.join(), redis.join()),
+                        context -> context.registerBean(RunningClock.class));
+        startServices();
+    }
+
+    /// @param program `gateway`, another service or a simulator
+    URI address(String program) {
+        return URI.create("http://127.0.0.1:" + port(program));
+    }
+
+    /// The address in browsers and mails. Passkeys do not work with an IP address.
+    URI shopUrl() {
+        return URI.create("http://localhost:" + port("gateway"));
+    }
+
+    @Override
+    public void close() {
+        services.stop();
+        simulators.forEach(ConfigurableApplicationContext::close);
+        FileSystemUtils.deleteRecursively(data.toFile());
+    }
+
+    private int port(String program) {
+        return ports.computeIfAbsent(program, _ -> FreePorts.one());
+    }
+
+    private void startServices() {
+        try {
+            services.start();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while the shop started", e);
+        }
+        var failed = services.failed();
+        if (!failed.isEmpty()) {
+            close();
+            throw new IllegalStateException(failed + " did not start; the log says why");
+        }
+    }
+
+    private String[] serviceArguments(String kafka, int redis) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add("spring.profiles.active=local,wide-limits");
+        arguments.add("server.address=127.0.0.1");
+        arguments.add("winemall.web.drain=0s");
+        arguments.add("winemall.shop.url=" + shopUrl());
+        // An audit at the moment of an advance would report the rows that it has just made overdue.
+        arguments.add("winemall.audit.schedule.interval=0s");
+
+        arguments.add("spring.datasource.username=postgres");
+        arguments.add("spring.datasource.password=postgres");
+        arguments.add("winemall.kafka.servers=" + kafka);
+        arguments.add("spring.kafka.admin.operation-timeout=30s");
+        arguments.add("spring.data.redis.port=" + redis);
+
+        arguments.add("winemall.mail.ses.endpoint=" + address("mailbox"));
+        arguments.add("winemall.mail.feedback.endpoint=" + address("mailbox"));
+        arguments.add("winemall.replenishment.factory.url=" + address("factory"));
+        arguments.add("winemall.payments.provider.url=" + address("payments"));
+        arguments.add("winemall.beacon.relays=" + address("beacon"));
+
+        arguments.add("gateway:server.port=" + port("gateway"));
+        arguments.add("gateway:winemall.metrics.port=0");
+        for (var service : SERVICES) {
+            arguments.add("winemall.services." + service + ".address=" + address(service));
+            arguments.add(service + ":server.port=" + port(service));
+            arguments.add(service + ":spring.datasource.url=" + Backends.get().freshDatabase());
+        }
+        return options(arguments.stream());
+    }
+
+    private ConfigurableApplicationContext startSimulator(String name) {
+        var gateway = address("gateway");
+        return SimulatorsApplication.simulator(name)
+                .initializers(context -> prepareSimulator((GenericApplicationContext) context))
+                .registerShutdownHook(false)
+                .run(
+                        options(
+                                Stream.of(
+                                        "spring.config.location=classpath:/simulators/BOOT-INF/classes/",
+                                        "all-in-one.libraries=simulators/BOOT-INF/classpath.idx",
+                                        "data=" + data,
+                                        name + "-port=" + port(name),
+                                        "feedback-to=" + gateway + "/api/ses/notifications",
+                                        "deliveries-to=" + gateway + "/api/factory/deliveries",
+                                        "notifications-to="
+                                                + gateway
+                                                + "/api/payments/notifications",
+                                        "behaviour.delay=0s",
+                                        "behaviour.failure-rate=0")));
+    }
+
+    /// The simulators sign their calls with the time, so they need the clock of the shop.
+    private static void prepareSimulator(GenericApplicationContext context) {
+        context.registerBean(
+                "runningClock",
+                Clock.class,
+                () -> TestClock.RUNNING,
+                bean -> bean.setPrimary(true));
+        // The starter adds its defaults to each program that has it on the class path.
+        context.getEnvironment().getPropertySources().remove("service-defaults.yaml");
+    }
+
+    private static String[] options(Stream<String> settings) {
+        return settings.map(setting -> "--" + setting).toArray(String[]::new);
+    }
+
+    private static Path temporaryDirectory() {
+        try {
+            return Files.createTempDirectory("winemall-simulators-");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package com.winemall.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Ledger;
+import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.wines.SampleShop;
+import com.winemall.test.TestClock;
+
+import org.awaitility.core.ConditionFactory;
+
+import java.io.PrintWriter;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// The real shop, as `./mall up --fresh` leaves it: the seven services with the sample wines and
+/// the sample release, and simulators of the outside providers. Tests reach it only through its
+/// gateway, and let its time pass.
+public final class Shop implements AutoCloseable {
+
+    /// Most results come within a second. This is for a busy machine.
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    private final Programs programs = new Programs();
+    private final MallClient gateway = new MallClient(programs.address("gateway")).patient();
+    private final Merchant merchant =
+            new Merchant(this, new Login(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));
+
+    Shop() {
+        var out = new PrintWriter(System.out, true);
+        new SampleShop(gateway, merchant.login().token(), TestClock.RUNNING, out).fill();
+    }
+
+    /// Waits for a result that the services reach by their messages and timers.
+    public static ConditionFactory eventually() {
+        return await().atMost(TIMEOUT).pollInSameThread();
+    }
+
+    /// The address that customers open in a browser.
+    public URI url() {
+        return programs.shopUrl();
+    }
+
+    /// A client that repeats a request after its `Retry-After`, as the pages do.
+    public MallClient gateway() {
+        return gateway;
+    }
+
+    public Merchant merchant() {
+        return merchant;
+    }
+
+    public Instant now() {
+        return TestClock.now();
+    }
+
+    /// Lets time pass for the whole shop, and runs the timers that become due.
+    public void advanceClock(Duration by) {
+        TestClock.RUNNING.advance(by);
+    }
+
+    /// Like [#advanceClock], up to a time.
+    public void advanceClockTo(Instant time) {
+        TestClock.RUNNING.advanceTo(time);
+    }
+
+    /// Returns a new customer whose address is confirmed.
+    public Shopper newShopper() {
+        return newShoppers(1).getFirst();
+    }
+
+    /// Creates customers through the call that the local mall has for load tests, because each
+    /// sign-up would hash a password.
+    public List<Shopper> newShoppers(int count) {
+        return new MallClient(programs.address("user-service"))
+                        .post("/local/members", merchant.login().token(), Map.of("count", count))
+                        .expect(201)
+                        .list()
+                        .stream()
+                        .map(member ->
+                                new Login(
+                                        gateway,
+                                        member.get("email").asString(),
+                                        member.get("password").asString(),
+                                        member.get("accessToken").asString()))
+                        .map(login -> new Shopper(this, login))
+                        .toList();
+    }
+
+    /// Returns the customer who has signed up with this address and password.
+    public Shopper shopper(String email, String password) {
+        return new Shopper(this, new Login(gateway, email, password));
+    }
+
+    /// The mails that have reached the simulator of Amazon SES.
+    public Mailbox mailbox() {
+        return new Mailbox(programs.address("mailbox"));
+    }
+
+    /// The sums of all payments, as the payment provider knows them.
+    public Ledger.Totals ledger() {
+        return new Ledger(programs.address("payments")).totals();
+    }
+
+    /// @param name `mailbox`, `factory`, `payments` or `beacon`
+    public MallClient simulator(String name) {
+        return new MallClient(programs.address(name));
+    }
+
+    /// Waits until a mail of each of these kinds has been sent to an address.
+    ///
+    /// @param kinds names of notification-service's `MailKind`
+    public void awaitMails(String address, String... kinds) {
+        eventually().untilAsserted(() -> assertThat(mailsTo(address)).contains(kinds));
+    }
+
+    /// Returns the kinds of the mails that were sent to an address.
+    public List<String> mailsTo(String address) {
+        return merchant.read("/api/notifications?size=100&recipient=" + address)
+                .get("content")
+                .valueStream()
+                .filter(mail -> mail.get("status").asString().equals("SENT"))
+                .map(mail -> mail.get("kind").asString())
+                .toList();
+    }
+
+    /// Waits until all rules of the shop's audit hold. The audit compares the services' databases
+    /// with each other, with Redis and with the payment provider.
+    public void assertAuditHolds() {
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(merchant.login().get("/api/audit").brokenRules()).isEmpty());
+    }
+
+    @Override
+    public void close() {
+        programs.close();
+    }
+}

@@ -1,0 +1,57 @@
+package com.winemall.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.test.NeedsBackends;
+
+import org.junit.jupiter.api.DisplayNameGeneration;
+import org.junit.jupiter.api.DisplayNameGenerator;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// A test that gets the [Shop] as a parameter. All tests of a JVM share one shop, so each has wines
+/// and customers of its own. A test fails if a service logs an error during it.
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+@Inherited
+@NeedsBackends
+@ExtendWith(ShopTest.OneShop.class)
+@DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
+public @interface ShopTest {
+
+    final class OneShop implements ParameterResolver, AfterEachCallback {
+
+        /// Returns the shop, which the first call starts.
+        public static Shop of(ExtensionContext context) {
+            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(Shop.class))
+                    .computeIfAbsent(Shop.class, _ -> new Shop(), Shop.class);
+        }
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType().equals(Shop.class);
+        }
+
+        @Override
+        public Shop resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return of(context);
+        }
+
+        @Override
+        public void afterEach(ExtensionContext context) {
+            of(context).merchant().tidyUp();
+            assertThat(LoggedErrors.take()).as("errors in the logs of the services").isEmpty();
+        }
+    }
+}

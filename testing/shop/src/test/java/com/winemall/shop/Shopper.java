@@ -1,0 +1,96 @@
+package com.winemall.shop;
+
+import com.winemall.local.client.MallClient.Answer;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+
+/// A customer, who does through the API what the pages do.
+public final class Shopper {
+
+    private final Shop shop;
+    private final Login login;
+
+    Shopper(Shop shop, Login login) {
+        this.shop = shop;
+        this.login = login;
+    }
+
+    /// Lets all customers act in the same moment, and returns the results in their order.
+    public static <T, R> List<R> atOnce(List<T> crowd, Function<T, R> action) {
+        return crowd.stream().gather(Gatherers.mapConcurrent(crowd.size(), action)).toList();
+    }
+
+    public Login login() {
+        return login;
+    }
+
+    /// Orders bottles, and returns when the shop has decided about the order.
+    public Order order(Wine wine, int bottles) {
+        return order(wine, bottles, Map.of());
+    }
+
+    /// @param more further fields of `POST /api/orders`, which may replace its `lines`
+    public Order order(Wine wine, int bottles, Map<String, ?> more) {
+        var answer = tryToOrder(wine, bottles, more, UUID.randomUUID().toString());
+        return orderWithId(answer.expect(202).body().get("id").asString());
+    }
+
+    /// Returns the shop's answer, which may be a refusal.
+    public Answer tryToOrder(Wine wine, int bottles, Map<String, ?> more, String idempotencyKey) {
+        Map<String, Object> order = new HashMap<>(Map.of("lines", List.of(wine.line(bottles))));
+        order.putAll(more);
+        return login.post(
+                "/api/orders",
+                order,
+                Map.of("Prefer", "wait=30", "Idempotency-Key", idempotencyKey));
+    }
+
+    /// Orders bottles, and pays them by card.
+    public Order buy(Wine wine, int bottles) {
+        return order(wine, bottles).pay();
+    }
+
+    /// Joins the queue of a wine that has run out.
+    public Order reserve(Wine wine) {
+        return order(wine, 1, Map.of("whenOutOfStock", "RESERVE")).awaitStatus("RESERVED");
+    }
+
+    /// Asks for one bottle of a release, an allocation or a ballot.
+    public Answer enter(Sale sale) {
+        return login.post(sale.path() + "/entries", Map.of());
+    }
+
+    /// Returns what has become of the customer's entry.
+    public Answer entryIn(Sale sale) {
+        return login.get(sale.path() + "/entries/me");
+    }
+
+    /// Returns the order of an entry that was admitted.
+    public Order orderOf(Answer entry) {
+        return orderWithId(entry.expect(200, 201).body().get("orderId").asString());
+    }
+
+    /// Asks for a coupon of a campaign.
+    public Answer claim(String campaign) {
+        return login.post("/api/coupon-campaigns/" + campaign + "/claims", Map.of());
+    }
+
+    /// Waits until the customer has been sent a mail of each of these kinds.
+    public void awaitMails(String... kinds) {
+        shop.awaitMails(login.email(), kinds);
+    }
+
+    /// Returns the kinds of the mails that the customer has been sent so far.
+    public List<String> mails() {
+        return shop.mailsTo(login.email());
+    }
+
+    private Order orderWithId(String id) {
+        return new Order(this, id);
+    }
+}

@@ -1,0 +1,103 @@
+package com.winemall.shop.journeys;
+
+import static com.winemall.shop.Shopper.atOnce;
+import static com.winemall.shop.Stock.available;
+import static com.winemall.shop.Wine.PRICE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.shop.Shopper;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.Map;
+
+@DisplayName("Coupons")
+class CouponsIT extends Journey {
+
+    private static final long DISCOUNT = 5_000;
+
+    @Test
+    void a_coupon_lowers_the_price_of_one_order_only() {
+        var wine = merchant.addWine(3);
+        var shopper = shop.newShopper();
+        var coupon = couponOf(shopper, Map.of());
+
+        shopper.order(wine, 1, coupon).pay();
+        var second = shopper.order(wine, 1, coupon);
+
+        assertThat(charged()).isEqualTo(PRICE - DISCOUNT);
+        second.awaitReason("COUPON_REJECTED");
+        merchant.awaitStock(wine, available(2));
+    }
+
+    @Test
+    void a_refused_coupon_gives_the_stock_of_its_order_back() {
+        var wine = merchant.addWine(1);
+        var shopper = shop.newShopper();
+        var coupon = couponOf(shopper, Map.of("minimumSubtotal", 2 * PRICE));
+
+        var order = shopper.order(wine, 1, coupon);
+
+        order.awaitStatus("CANCELLED").awaitReason("COUPON_REJECTED");
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
+        shopper.awaitMails("ORDER_CANCELED");
+    }
+
+    @Test
+    void the_coupon_of_an_order_that_was_not_paid_can_be_used_again() {
+        var wine = merchant.addWine(1);
+        var shopper = shop.newShopper();
+        var coupon = couponOf(shopper, Map.of());
+        var unpaid = shopper.order(wine, 1, coupon);
+
+        shop.advanceClockTo(unpaid.paymentDueAt());
+        unpaid.awaitStatus("TIMEOUT");
+        shopper.awaitMails("ORDER_TIMED_OUT");
+        shopper.order(wine, 1, coupon).pay();
+
+        assertThat(charged()).isEqualTo(PRICE - DISCOUNT);
+    }
+
+    @Test
+    void a_coupon_is_refused_after_its_campaign_has_ended() {
+        var wine = merchant.addWine(1);
+        var shopper = shop.newShopper();
+        var end = shop.now().plus(Duration.ofMinutes(10));
+        var coupon = couponOf(shopper, Map.of("validUntil", end));
+
+        shop.advanceClockTo(end);
+
+        shopper.order(wine, 1, coupon).awaitReason("COUPON_REJECTED");
+        merchant.awaitStock(wine, available(1));
+    }
+
+    @Test
+    void of_30_customers_in_a_rush_10_get_a_coupon_and_the_first_in_the_queue_gets_the_next() {
+        var campaign = merchant.startCampaign(10, DISCOUNT, Map.of());
+        var crowd = shop.newShoppers(30);
+
+        var claims = atOnce(crowd, shopper -> shopper.claim(campaign));
+        assertThat(claims).filteredOn(claim -> outcomeOf(claim).equals("ASSIGNED")).hasSize(10);
+        var positions =
+                claims.stream().map(claim -> claim.body().path("position").asInt(0)).toList();
+        assertThat(positions)
+                .filteredOn(position -> position > 0)
+                .hasSize(20)
+                .doesNotHaveDuplicates();
+
+        merchant.post("/api/coupon-campaigns/" + campaign + "/issues", Map.of("quantity", 1));
+        var first = crowd.get(positions.indexOf(1));
+        first.awaitMails("COUPON_ARRIVED");
+        assertThat(outcomeOf(first.claim(campaign))).isEqualTo("ASSIGNED");
+        assertThat(outcomeOf(crowd.get(positions.indexOf(2)).claim(campaign))).isEqualTo("WAITING");
+    }
+
+    /// Claims a coupon of a new campaign, and returns it as a field of an order.
+    private Map<String, String> couponOf(Shopper shopper, Map<String, ?> terms) {
+        var claim = shopper.claim(merchant.startCampaign(1, DISCOUNT, terms)).expect(201);
+        return Map.of("couponCode", claim.body().get("couponCode").asString());
+    }
+}

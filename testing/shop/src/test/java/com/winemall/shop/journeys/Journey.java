@@ -1,0 +1,47 @@
+package com.winemall.shop.journeys;
+
+import com.winemall.local.client.Ledger;
+import com.winemall.local.client.MallClient.Answer;
+import com.winemall.shop.Merchant;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/// A journey follows customers and staff through the real gateway and all services. After each of
+/// them, the audit of the whole shop has to hold.
+@ShopTest
+abstract class Journey {
+
+    Shop shop;
+    Merchant merchant;
+    private Ledger.Totals before;
+
+    @BeforeEach
+    void enter_the_shop(Shop shop) {
+        this.shop = shop;
+        this.merchant = shop.merchant();
+        this.before = shop.ledger();
+    }
+
+    @AfterEach
+    void the_audit_holds() {
+        shop.assertAuditHolds();
+    }
+
+    /// The money that the payment provider has taken from cards during this journey, in won.
+    long charged() {
+        return shop.ledger().captured() - before.captured();
+    }
+
+    /// The money that the payment provider has given back during this journey, in won.
+    long refunded() {
+        return shop.ledger().refunded() - before.refunded();
+    }
+
+    /// Returns the outcome of an entry or a claim, or the code of any refusal.
+    static String outcomeOf(Answer answer) {
+        return answer.body().path(answer.status() < 400 ? "outcome" : "code").asString("");
+    }
+}

@@ -1,0 +1,154 @@
+package com.winemall.shop.journeys;
+
+import static com.winemall.shop.Shop.eventually;
+import static com.winemall.shop.Shopper.atOnce;
+import static com.winemall.shop.Stock.available;
+import static com.winemall.shop.Wine.PRICE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.shop.Order;
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shopper;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+@DisplayName("Releases, ballots and allocations")
+class SalesIT extends Journey {
+
+    @Test
+    void a_release_opens_at_its_time_and_admits_10_of_40_customers_for_its_10_bottles() {
+        var wine = merchant.addWine(12);
+        var crowd = shop.newShoppers(40);
+        var release =
+                merchant.planSale(wine, 10, shop.now().plus(Duration.ofMinutes(10)), Map.of());
+        assertThat(outcomeOf(crowd.getFirst().enter(release))).isEqualTo("EVENT_NOT_OPEN");
+
+        shop.advanceClockTo(release.startsAt());
+        merchant.awaitStatus(release, "OPEN");
+        var outcomes = atOnce(crowd, shopper -> outcomeOf(shopper.enter(release)));
+
+        assertThat(outcomes).containsOnly("ADMITTED", "SOLD_OUT");
+        var winners =
+                crowd.stream()
+                        .filter(it -> outcomes.get(crowd.indexOf(it)).equals("ADMITTED"))
+                        .toList();
+        assertThat(winners).hasSize(10);
+        atOnce(winners, winner -> winner.orderOf(winner.entryIn(release)).pay());
+        assertThat(charged()).isEqualTo(10 * PRICE);
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(2));
+    }
+
+    @Test
+    void the_bottle_of_a_winner_who_does_not_pay_goes_to_the_first_in_the_queue() {
+        var release = merchant.openSale(merchant.addWine(1), 1, Map.of("waitingLine", true));
+        var shoppers = shop.newShoppers(3);
+        var entries = shoppers.stream().map(shopper -> shopper.enter(release)).toList();
+        assertThat(entries)
+                .map(Journey::outcomeOf)
+                .containsExactly("ADMITTED", "WAITING", "WAITING");
+        var unpaid = shoppers.get(0).orderOf(entries.get(0)).awaitStatus("NOTPAYED");
+
+        shop.advanceClockTo(unpaid.paymentDueAt());
+
+        unpaid.awaitStatus("TIMEOUT");
+        awaitAdmission(shoppers.get(1), release).pay();
+        assertThat(outcomeOf(shoppers.get(2).entryIn(release))).isEqualTo("WAITING");
+    }
+
+    @Test
+    void a_release_that_ends_returns_its_unsold_bottles_to_the_shelf() {
+        var wine = merchant.addWine(6);
+        var release = merchant.openSale(wine, 6, Map.of());
+        var winner = shop.newShopper();
+        winner.orderOf(winner.enter(release)).pay();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(0).andHeld(5));
+
+        shop.advanceClockTo(release.endsAt());
+
+        assertThat(outcomeOf(shop.newShopper().enter(release))).isEqualTo("EVENT_CLOSED");
+        merchant.awaitStock(wine, available(5));
+    }
+
+    @Test
+    void a_release_that_is_called_off_refunds_its_winners_and_tells_them_why() {
+        var wine = merchant.addWine(6);
+        var release = merchant.openSale(wine, 6, Map.of());
+        var winner = shop.newShopper();
+        var order = winner.orderOf(winner.enter(release)).pay();
+
+        merchant.post(release.path() + "/cancellation", Map.of("message", "The wine is corked."));
+
+        order.awaitStatus("CANCELLED");
+        eventually().untilAsserted(() -> assertThat(refunded()).isEqualTo(PRICE));
+        merchant.awaitStock(wine, available(6));
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.mailbox().to(winner.login().email()))
+                                .anyMatch(mail -> mail.text().contains("The wine is corked.")));
+    }
+
+    @Test
+    void a_ballot_draws_2_winners_of_6_entrants_and_tells_the_others() {
+        var wine = merchant.addWine(2);
+        var drawAt = shop.now().plus(Duration.ofMinutes(10));
+        var entriesUntil = drawAt.minus(Duration.ofMinutes(5));
+        var terms = Map.of("entriesUntil", entriesUntil, "drawAt", drawAt, "usesBeacon", true);
+        var ballot = merchant.openSale(wine, 2, Map.of("kind", "BALLOT", "ballot", terms));
+        var entrants = shop.newShoppers(6);
+        entrants.forEach(it -> assertThat(outcomeOf(it.enter(ballot))).isEqualTo("IN_LOTTERY"));
+
+        shop.advanceClockTo(entriesUntil);
+        eventually().until(() -> merchant.read(ballot.path()).get("ballot").has("listHash"));
+        shop.advanceClockTo(drawAt.plusSeconds(10));
+        awaitDraw(ballot);
+
+        var byOutcome =
+                entrants.stream()
+                        .collect(Collectors.groupingBy(it -> outcomeOf(it.entryIn(ballot))));
+        assertThat(byOutcome.get("WAITING"))
+                .hasSize(4)
+                .allSatisfy(it -> it.awaitMails("BALLOT_LOST"));
+        assertThat(byOutcome.get("ADMITTED"))
+                .hasSize(2)
+                .allSatisfy(it -> awaitAdmission(it, ballot).pay());
+        assertThat(charged()).isEqualTo(2 * PRICE);
+    }
+
+    @Test
+    void an_allocation_sells_only_to_its_list_and_shares_that_are_not_taken_go_to_the_shelf() {
+        var wine = merchant.addWine(2);
+        var allocation = merchant.openSale(wine, 2, Map.of("kind", "ALLOCATION"));
+        var listed = shop.newShoppers(2);
+        var list =
+                listed.stream()
+                        .map(it -> Map.of("email", it.login().email(), "quantity", 1))
+                        .toList();
+        merchant.login().put(allocation.path() + "/allocations", list).expect(200);
+        listed.forEach(shopper -> shopper.awaitMails("ALLOCATION_OFFERED"));
+
+        assertThat(outcomeOf(shop.newShopper().enter(allocation))).isEqualTo("INELIGIBLE");
+        listed.getFirst().orderOf(listed.getFirst().enter(allocation)).pay();
+        shop.advanceClockTo(allocation.endsAt());
+
+        merchant.awaitStock(wine, available(1));
+    }
+
+    private void awaitDraw(Sale ballot) {
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(merchant.read(ballot.path()).at("/ballot/stage").asString())
+                                .isEqualTo("DRAWN"));
+    }
+
+    private static Order awaitAdmission(Shopper shopper, Sale sale) {
+        return shopper.orderOf(
+                eventually()
+                        .until(() -> shopper.entryIn(sale), entry -> entry.body().has("orderId")));
+    }
+}
