@@ -1,15 +1,18 @@
 package com.winemall.pages;
 
+import com.microsoft.playwright.Request;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
 
 import org.springframework.http.MediaType;
+import org.springframework.http.server.PathContainer;
 import org.springframework.web.reactive.function.server.EntityResponse;
 import org.springframework.web.reactive.function.server.HandlerFilterFunction;
 import org.springframework.web.reactive.function.server.HandlerFunction;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
@@ -30,7 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/// Compares the requests of the pages and the answers of the [FakeShop] with `docs/openapi.yaml`.
+/// Compares the requests of the pages, and the answers of the [FakeShop], with `docs/openapi.yaml`.
+/// The real services' answers need no check here, because that document is generated from them.
 final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, ServerResponse> {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -79,25 +83,46 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
         return Integer.parseInt(answers.propertyNames().iterator().next());
     }
 
+    /// Checks a request that a browser has sent. Only calls of the shop's API count.
+    void check(Request request) {
+        var url = UriComponentsBuilder.fromUriString(request.url()).build();
+        var path = Objects.requireNonNullElse(url.getPath(), "");
+        if (!"localhost".equals(url.getHost()) || !path.startsWith("/api/")) {
+            return;
+        }
+        var call = request.method() + " " + path;
+        var operation = operationOf(request.method(), path).orElse(null);
+        if (operation == null) {
+            report(call, "no such operation");
+            return;
+        }
+        checkQuery(call, url.getQueryParams().keySet(), operation);
+        var type = MediaType.APPLICATION_JSON;
+        if (type.toString().equals(request.headers().get("content-type"))
+                && request.postData() != null) {
+            validate(call, operation + "/requestBody", type, JSON.readTree(request.postData()));
+        }
+    }
+
     @Override
     public Mono<ServerResponse> filter(
             ServerRequest request, HandlerFunction<ServerResponse> next) {
         var operation = operationOf(request).orElse(null);
         if (operation == null) {
-            report(request, "no such operation");
+            report(callOf(request), "no such operation");
             return next.handle(request);
         }
-        checkQuery(request, operation);
+        checkQuery(callOf(request), request.queryParams().keySet(), operation);
         return checkBody(request, operation)
                 .flatMap(next::handle)
                 .doOnNext(response -> checkResponse(request, operation, response));
     }
 
-    private void checkQuery(ServerRequest request, String operation) {
+    private void checkQuery(String call, Set<String> parameters, String operation) {
         var known = DOCUMENT.at(operation).path("parameters").findValuesAsString("name");
-        request.queryParams().keySet().stream()
+        parameters.stream()
                 .filter(name -> !known.contains(name))
-                .forEach(name -> report(request, "no parameter " + name));
+                .forEach(name -> report(call, "no parameter " + name));
     }
 
     /// @return the request with a body that can be read again
@@ -111,7 +136,7 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
         return request.bodyToMono(String.class)
                 .doOnNext(body ->
                         validate(
-                                request,
+                                callOf(request),
                                 operation + "/requestBody",
                                 MediaType.APPLICATION_JSON,
                                 JSON.readTree(body)))
@@ -126,14 +151,14 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
                         ? "/components/responses/Problem"
                         : operation + "/responses/" + status.value();
         if (DOCUMENT.at(answer).isMissingNode()) {
-            report(request, "no status " + status.value());
+            report(callOf(request), "no status " + status.value());
         } else if (response instanceof EntityResponse<?> body
                 && !(body.entity() instanceof byte[])) {
             var type =
                     Objects.requireNonNullElse(
                             response.headers().getContentType(), MediaType.APPLICATION_JSON);
             validate(
-                    request,
+                    callOf(request),
                     answer,
                     type,
                     body.entity() instanceof String json
@@ -143,28 +168,37 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
     }
 
     /// @param message a JSON pointer to a request body or a response
-    private void validate(ServerRequest request, String message, MediaType type, JsonNode body) {
+    private void validate(String call, String message, MediaType type, JsonNode body) {
         var schema = message + "/content/" + escape(type.toString()) + "/schema";
         if (DOCUMENT.at(schema).isMissingNode()) {
             if (!body.equals(JSON.createObjectNode())) {
-                report(request, "no body at " + schema);
+                report(call, "no body at " + schema);
             }
             return;
         }
         SCHEMAS.getSchema(SchemaLocation.of(LOCATION + "#" + schema))
                 .validate(body)
-                .forEach(error -> report(request, error.toString()));
+                .forEach(error -> report(call, error.toString()));
     }
 
-    private void report(ServerRequest request, String violation) {
-        violations.add(request.method() + " " + request.path() + ": " + violation);
+    private void report(String call, String violation) {
+        violations.add(call + ": " + violation);
+    }
+
+    private static String callOf(ServerRequest request) {
+        return request.method() + " " + request.path();
+    }
+
+    private static Optional<String> operationOf(ServerRequest request) {
+        return operationOf(request.method().name(), request.path());
     }
 
     /// @return a JSON pointer into the document
-    private static Optional<String> operationOf(ServerRequest request) {
-        var method = request.method().name().toLowerCase(Locale.ROOT);
+    private static Optional<String> operationOf(String httpMethod, String requestPath) {
+        var method = httpMethod.toLowerCase(Locale.ROOT);
+        var parsed = PathContainer.parsePath(requestPath);
         return PATHS.stream()
-                .filter(path -> path.matches(request.requestPath()))
+                .filter(path -> path.matches(parsed))
                 .filter(path -> DOCUMENT.get("paths").get(path.getPatternString()).has(method))
                 .min(Comparator.naturalOrder())
                 .map(path -> "/paths/" + escape(path.getPatternString()) + "/" + method);

@@ -1,0 +1,180 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.shop.Shop.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
+import com.winemall.shop.Login;
+import com.winemall.shop.Merchant;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
+import com.winemall.shop.Shopper;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// A test of the pages, in a browser and on the real shop. It fails if a page sends a request that
+/// `docs/openapi.yaml` does not describe.
+@ShopTest
+@ExtendWith(Chromium.class)
+abstract class BrowserTest {
+
+    private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(15);
+
+    Shop shop;
+    Merchant merchant;
+    Page page;
+
+    /// The shop's address, without a slash at its end.
+    String address;
+
+    private final OpenApiCheck openApi = new OpenApiCheck();
+
+    @BeforeEach
+    void open_the_browser(Shop shop, Page page) {
+        this.shop = shop;
+        this.merchant = shop.merchant();
+        this.page = page;
+        this.address = shop.url().toString();
+        page.context().onRequest(openApi::check);
+    }
+
+    @AfterEach
+    void the_requests_follow_the_description_of_the_api() {
+        assertThat(openApi.takeViolations()).as("differences from docs/openapi.yaml").isEmpty();
+    }
+
+    void open(String path) {
+        page.navigate(address + path);
+    }
+
+    /// Logs the browser in as a new customer.
+    Shopper logIn() {
+        var shopper = shop.newShopper();
+        logIn(shopper.login());
+        return shopper;
+    }
+
+    /// Gives the browser the access token and the stored values of a login, and ends on an empty
+    /// document. The pages are in English unless the test has chosen another language.
+    ///
+    /// The browser gets no refresh token, so a test calls [#renewToken] after it has advanced the
+    /// clock by minutes.
+    void logIn(Login login) {
+        renewToken(login);
+        // Only a document of the shop's origin can write to its storage.
+        var empty = address + "/empty";
+        var document =
+                new Route.FulfillOptions()
+                        .setContentType("text/html")
+                        .setBody("<!DOCTYPE html><link rel=\"icon\" href=\"data:,\">");
+        page.route(empty, route -> route.fulfill(document));
+        page.navigate(empty);
+        page.unroute(empty);
+        page.evaluate(
+                """
+                member => {
+                  localStorage.setItem("member", member);
+                  localStorage.setItem("language", localStorage.getItem("language") ?? "en");
+                }
+                """,
+                login.get("/api/users/me").expect(200).body().toString());
+    }
+
+    /// Gives the browser a valid access token, and leaves the open page as it is.
+    void renewToken(Login login) {
+        var expiry = shop.now().plus(TOKEN_LIFETIME).getEpochSecond();
+        page.context()
+                .addCookies(
+                        List.of(
+                                new Cookie("access", login.token())
+                                        .setUrl(address)
+                                        .setHttpOnly(true),
+                                new Cookie("session", Long.toString(expiry)).setUrl(address)));
+    }
+
+    /// Logs in as a customer does, and ends on the first page, in English. The browser can then
+    /// refresh its login.
+    void logInWithForm(Login login) {
+        open("/login");
+        // Without a choice, the pages would change to the language of the account.
+        page.evaluate("localStorage.setItem('language', 'en')");
+        page.getByLabel("Email address").fill(login.email());
+        page.getByLabel("Password").fill(login.password());
+        button("Sign in").click();
+        page.waitForURL(address + "/");
+    }
+
+    /// Returns a new member of the staff, who loses the role when the test ends.
+    ///
+    /// @param role `CELLAR`, `SUPPORT` or `ADMIN`
+    Login newStaff(String role) {
+        var member = shop.newShopper().login();
+        var invited = merchant.post("/api/staff", Map.of("email", member.email(), "role", role));
+        merchant.afterTest(() ->
+                merchant.login()
+                        .delete("/api/staff/" + invited.get("id").asString())
+                        .expect(204, 404));
+        var link = awaitLink(member.email(), "/staff-invitation");
+        var token = link.substring(link.indexOf("token=") + "token=".length());
+        member.post("/api/staff/acceptances", Map.of("token", token)).expect(204);
+        // Only a token that is issued from now on has the role.
+        return shop.shopper(member.email(), member.password()).login();
+    }
+
+    /// Waits for a mail with a link to a page, and returns the newest such link.
+    String awaitLink(String email, String path) {
+        var link = Pattern.compile(Pattern.quote(address + path) + "[^\\s)>]*");
+        return eventually()
+                .until(
+                        () ->
+                                shop.mailbox().to(email).stream()
+                                        .flatMap(mail -> link.matcher(mail.text()).results())
+                                        .map(MatchResult::group)
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    /// Goes from a wine's page to the checkout.
+    void checkOut() {
+        button("Add to basket").click();
+        link("Go to basket").click();
+        assertThat(heading("Basket")).isVisible();
+    }
+
+    Locator heading(String name) {
+        return byRole(AriaRole.HEADING, name);
+    }
+
+    Locator button(String name) {
+        return byRole(AriaRole.BUTTON, name);
+    }
+
+    Locator link(String name) {
+        return byRole(AriaRole.LINK, name);
+    }
+
+    Locator byRole(AriaRole role, String name) {
+        return page.getByRole(role, new Page.GetByRoleOptions().setName(name));
+    }
+
+    void press(Locator locator, String key) {
+        locator.focus();
+        page.keyboard().press(key);
+    }
+}
