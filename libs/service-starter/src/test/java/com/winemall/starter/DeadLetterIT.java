@@ -14,6 +14,7 @@ import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.starter.Http.Answer;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -27,6 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,14 +45,14 @@ class DeadLetterIT {
     private static final CustomerId ANNA = new CustomerId(UUID.randomUUID());
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    @AutoClose private static TestTopic<CouponCommand> commands;
+    @AutoClose private static TestTopic<SagaReply> replies;
+    @AutoClose private static TestTopic<CouponCommand> letters;
+
     private final TestService.Notes notes;
     private final JdbcClient jdbc;
     private final Http stranger;
     private final Http admin;
-    private final TestTopic<CouponCommand> commands = TestTopic.open(Topics.COUPON_COMMANDS);
-    private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
-    private final TestTopic<CouponCommand> letters =
-            TestTopic.openDeadLetters(Topics.COUPON_COMMANDS, "notes");
 
     DeadLetterIT(TestService.Notes notes, JdbcClient jdbc, @LocalServerPort int port) {
         this.notes = notes;
@@ -58,18 +61,22 @@ class DeadLetterIT {
         this.admin = stranger.withToken(TestTokens.admin(ANNA));
     }
 
+    @BeforeAll
+    static void openTopics() {
+        commands = TestTopic.open(Topics.COUPON_COMMANDS);
+        replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
+        letters = TestTopic.openDeadLetters(Topics.COUPON_COMMANDS, "notes");
+    }
+
     @AfterEach
-    void close() {
+    void repair() {
         notes.troubles.clear();
-        commands.close();
-        replies.close();
-        letters.close();
     }
 
     @Test
     void invalid_records_are_listed_with_all_details() {
         var key = UUID.randomUUID().toString();
-        var before = Instant.now().minusSeconds(1);
+        var before = TestClock.now().minusSeconds(1);
 
         commands.sendRaw(key, "{not json".getBytes(UTF_8), headers("1", "RedeemCoupon"));
         commands.sendRaw(key, "{}".getBytes(UTF_8), headers("2", "MakeCoffee"));
@@ -171,9 +178,9 @@ class DeadLetterIT {
                         .pollInSameThread()
                         .until(
                                 letters::records,
-                                it -> it.stream().anyMatch(r -> r.key().equals(key)))
+                                it -> it.stream().anyMatch(r -> key.equals(r.key())))
                         .stream()
-                        .filter(it -> it.key().equals(key))
+                        .filter(it -> key.equals(it.key()))
                         .findFirst()
                         .orElseThrow();
 
@@ -316,7 +323,7 @@ class DeadLetterIT {
         assertThat(told.get(0).get("topic").asString()).isEqualTo("coupon.commands");
         assertThat(told.get(0).get("consumer").asString()).isEqualTo("notes");
         assertThat(told.get(0).get("waiting").asLong()).isEqualTo(waiting);
-        assertThat(Instant.parse(told.get(0).get("oldestAt").asString())).isBefore(Instant.now());
+        assertThat(Instant.parse(told.get(0).get("oldestAt").asString())).isBefore(TestClock.now());
         awaitGauge(waiting);
 
         for (var letter : find("status=WAITING&size=100")) {
@@ -328,6 +335,7 @@ class DeadLetterIT {
     }
 
     private void awaitGauge(long waiting) {
+        TestClock.RUNNING.advance(Duration.ofSeconds(5));
         await().atMost(TIMEOUT)
                 .until(
                         () -> stranger.get("/actuator/prometheus").body(),

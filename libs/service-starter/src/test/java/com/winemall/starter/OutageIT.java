@@ -63,6 +63,8 @@ class OutageIT {
                         .run(
                                 "--server.port=0",
                                 "--spring.application.name=outage-service",
+                                "--spring.datasource.hikari.connection-timeout=1000",
+                                "--spring.datasource.hikari.validation-timeout=500",
                                 "--test.topics.prefix=" + TOPICS.prefix());
         var port = ((WebServerApplicationContext) service).getWebServer().getPort();
         stranger = Http.at(port);

@@ -17,11 +17,14 @@ import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTopic;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -32,10 +35,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class PollConsumerIT {
 
+    @AutoClose private static TestTopic<CouponCommand> commands;
+    @AutoClose private static TestTopic<SagaReply> replies;
+
     private final TestService.Notes notes;
     private final JdbcClient jdbc;
-    private final TestTopic<CouponCommand> commands = TestTopic.open(Topics.COUPON_COMMANDS);
-    private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
     private final TestTopic<CouponCommand> deadLetters =
             TestTopic.openDeadLetters(Topics.COUPON_COMMANDS, "notes");
 
@@ -44,11 +48,15 @@ class PollConsumerIT {
         this.jdbc = jdbc;
     }
 
+    @BeforeAll
+    static void openTopics() {
+        commands = TestTopic.open(Topics.COUPON_COMMANDS);
+        replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
+    }
+
     @AfterEach
     void close() {
         notes.troubles.clear();
-        commands.close();
-        replies.close();
         deadLetters.close();
     }
 
@@ -286,7 +294,8 @@ class PollConsumerIT {
 
         burst.parallelStream().forEach(command -> commands.send(command));
 
-        replies.await(300, reply -> orders(burst).contains(reply.orderId()));
+        var orders = Set.copyOf(orders(burst));
+        replies.await(300, reply -> orders.contains(reply.orderId()));
         assertThat(notes.pollSizes.size()).isLessThan(300);
         assertThat(notes.pollSizes).anyMatch(size -> size > 1);
     }

@@ -1,5 +1,6 @@
 package com.winemall.starter.idempotency;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -8,6 +9,7 @@ import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,9 +27,11 @@ public class StoredAnswers implements KeepsRows {
     static final Duration KEPT_FOR = Duration.ofDays(2);
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    StoredAnswers(JdbcClient jdbc) {
+    StoredAnswers(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
+        this.clock = clock;
     }
 
     /// Locks the key until the end of the caller's transaction.
@@ -86,8 +90,8 @@ public class StoredAnswers implements KeepsRows {
                 jdbc.sql(
                                 """
                                 insert into idempotency_key (person, key, fingerprint, status,
-                                                             location, body)
-                                select *
+                                                             location, body, created_at)
+                                select *, :now::timestamptz
                                 from unnest(:people::text[], :keys::text[], :fingerprints::bytea[],
                                             :statuses::integer[], :locations::text[],
                                             :bodies::text[])
@@ -100,6 +104,7 @@ public class StoredAnswers implements KeepsRows {
                         .param("statuses", ints(answers, StoredAnswer::status))
                         .param("locations", texts(answers, StoredAnswer::location))
                         .param("bodies", texts(answers, StoredAnswer::body))
+                        .param("now", utc(clock.instant()))
                         .query((row, _) ->
                                 new IdempotencyKey(row.getString("person"), row.getString("key")))
                         .list());

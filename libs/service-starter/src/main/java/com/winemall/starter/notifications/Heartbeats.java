@@ -3,6 +3,7 @@ package com.winemall.starter.notifications;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /// Tells from the heartbeats of the other instances when notifications may have been lost. An
 /// instance that falls silent may have died between a commit and its notification.
@@ -15,12 +16,15 @@ final class Heartbeats implements NotificationListener {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
     private final String self;
+    private final LongSupplier nanoTime;
     private final Map<String, Long> heardNanos = new HashMap<>();
     private boolean hasLoss;
-    private long reportedNanos = System.nanoTime() - SILENCE_MAX.toNanos();
+    private long reportedNanos;
 
-    Heartbeats(String self) {
+    Heartbeats(String self, LongSupplier nanoTime) {
         this.self = self;
+        this.nanoTime = nanoTime;
+        this.reportedNanos = nanoTime.getAsLong() - SILENCE_MAX.toNanos();
     }
 
     @Override
@@ -32,7 +36,7 @@ final class Heartbeats implements NotificationListener {
     public void received(String notice) {
         var words = notice.split(" ", 2);
         switch (Beat.valueOf(words[0])) {
-            case ALIVE -> heardNanos.put(words[1], System.nanoTime());
+            case ALIVE -> heardNanos.put(words[1], nanoTime.getAsLong());
             case STOPPED -> heardNanos.remove(words[1]);
             case DROPPED -> hasLoss = true;
         }
@@ -42,7 +46,7 @@ final class Heartbeats implements NotificationListener {
     /// Returns true once for all losses so far, and not again for some seconds. Reading the state
     /// delays the heartbeats of a busy instance, so one alarm could otherwise cause the next.
     boolean takeLoss() {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         hasLoss |= heardNanos.values().removeIf(heard -> now - heard > SILENCE_MAX.toNanos());
         if (!hasLoss || now - reportedNanos < SILENCE_MAX.toNanos()) {
             return false;

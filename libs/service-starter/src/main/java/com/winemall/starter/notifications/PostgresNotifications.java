@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -16,6 +17,7 @@ import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
 
 /// Sends notifications, and receives those of all instances on a connection of its own. A service
@@ -36,15 +38,27 @@ public class PostgresNotifications extends Worker {
     private final NotificationSender sender;
     private final DataSource database;
     private final ObjectProvider<NotificationListener> listeners;
+    private final LongSupplier nanoTime;
 
+    @Autowired
     PostgresNotifications(
             NotificationSender sender,
             DataSource database,
             ObjectProvider<NotificationListener> listeners) {
+        this(sender, database, listeners, System::nanoTime);
+    }
+
+    /// @param nanoTime measures how long other instances have been silent
+    PostgresNotifications(
+            NotificationSender sender,
+            DataSource database,
+            ObjectProvider<NotificationListener> listeners,
+            LongSupplier nanoTime) {
         super("notices");
         this.sender = sender;
         this.database = database;
         this.listeners = listeners;
+        this.nanoTime = nanoTime;
     }
 
     /// Sends the notifications as part of the current transaction, so that a crash cannot lose
@@ -69,7 +83,7 @@ public class PostgresNotifications extends Worker {
 
     @Override
     protected void work() {
-        var heartbeats = new Heartbeats(sender.instance());
+        var heartbeats = new Heartbeats(sender.instance(), nanoTime);
         var byChannel =
                 Stream.concat(listeners.stream(), Stream.of(heartbeats))
                         .collect(

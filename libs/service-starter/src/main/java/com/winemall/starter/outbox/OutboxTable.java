@@ -1,6 +1,7 @@
 package com.winemall.starter.outbox;
 
 import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -21,7 +22,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `outbox`.
+/// The table `outbox`. Leases have the time of the database. `created_at` has the time of the
+/// service's clock, because it becomes the `ce_time` of a message that is sent later.
 final class OutboxTable {
 
     private final JdbcClient jdbc;
@@ -62,12 +64,14 @@ final class OutboxTable {
         jdbc.sql(
                         """
                         insert into outbox (message_id, topic, message_key, type, traceparent,
-                                            payload, leased_until)
-                        select *, clock_timestamp() + :lease * interval '1 millisecond'
+                                            payload, created_at, leased_until)
+                        select *, :now::timestamptz,
+                               clock_timestamp() + :lease * interval '1 millisecond'
                         from unnest(:ids::text[], :topics::text[], :keys::text[], :types::text[],
                                     :traceparents::text[], :payloads::bytea[])
                         returning id, message_id
                         """)
+                .param("now", utc(now))
                 .param("lease", lease.toMillis())
                 .param("ids", texts(messages, Outgoing::id))
                 .param("topics", texts(messages, Outgoing::topic))
@@ -136,10 +140,11 @@ final class OutboxTable {
                         """
                         select count(*) filter (where attempts < :attemptsMax) as waiting,
                                count(*) filter (where attempts >= :attemptsMax) as parked,
-                               coalesce(extract(epoch from clock_timestamp() - min(created_at)), 0)
+                               coalesce(extract(epoch from :now - min(created_at)), 0)
                                    as oldest_age
                         from outbox
                         """)
+                .param("now", utc(clock.instant()))
                 .param("attemptsMax", limits.attemptsMax())
                 .query((row, _) ->
                         new Depth(

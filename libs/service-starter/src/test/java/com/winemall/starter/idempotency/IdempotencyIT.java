@@ -9,6 +9,7 @@ import com.winemall.starter.Http.Answer;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.LockWaits;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -218,11 +219,10 @@ class IdempotencyIT {
     void answers_are_deleted_after_48_hours() {
         var recent = UUID.randomUUID().toString();
         var old = with(anna, key).post("/effects", effect(1));
+        TestClock.RUNNING.advance(Duration.ofMinutes(2));
         with(anna, recent).post("/effects", effect(1));
-        age(key, StoredAnswers.KEPT_FOR.plusMinutes(1));
-        age(recent, StoredAnswers.KEPT_FOR.minusMinutes(1));
 
-        housekeeping.tidy(answers);
+        TestClock.RUNNING.advance(StoredAnswers.KEPT_FOR.minusMinutes(1));
 
         assertThat(with(anna, recent).post("/effects", effect(1)).status()).isEqualTo(201);
         assertThat(created()).as("the recent one was replayed").isEqualTo(2);
@@ -273,18 +273,6 @@ class IdempotencyIT {
                 .param("id", effect)
                 .query(Integer.class)
                 .single();
-    }
-
-    private void age(String key, Duration age) {
-        jdbc.sql(
-                        """
-                        update idempotency_key
-                        set created_at = clock_timestamp() - :age * interval '1 second'
-                        where key = :key
-                        """)
-                .param("age", age.toSeconds())
-                .param("key", key)
-                .update();
     }
 
     private static void assertReused(Answer answer) {

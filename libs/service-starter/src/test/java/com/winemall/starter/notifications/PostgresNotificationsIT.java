@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -32,10 +33,12 @@ class PostgresNotificationsIT {
 
     private static final String CHANNEL = "changes";
     private static final String RESYNC = "resync";
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(6);
 
     private final URI database =
             URI.create(Backends.get().freshDatabase().substring("jdbc:".length()));
     private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final AtomicLong nanoTime = new AtomicLong();
     @AutoClose private final TcpProxy network = TcpProxy.to(database);
     private final DataSource ofSender = connect(network.through(database));
     private final NotificationSender sender = senderOn(ofSender);
@@ -80,8 +83,15 @@ class PostgresNotificationsIT {
             sending.sendAfterCommit(CHANNEL, List.of("late"));
         });
 
+        // The last heartbeat may arrive after a first advance.
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> {
+                    if (heard.isEmpty()) {
+                        nanoTime.addAndGet(LONG_SILENCE.toNanos());
+                    }
+                    return !heard.isEmpty();
+                });
         awaitHeard(RESYNC);
-
         network.open();
         awaitHeard("late");
     }
@@ -93,7 +103,13 @@ class PostgresNotificationsIT {
         sender.stop();
 
         awaitHeard("last");
-        await().during(Duration.ofSeconds(6)).atMost(Duration.ofSeconds(30)).until(heard::isEmpty);
+        awaitDirect("stopped");
+
+        nanoTime.addAndGet(LONG_SILENCE.toNanos());
+
+        // The listener looks for silent instances between these two.
+        awaitDirect("one");
+        awaitDirect("two");
     }
 
     @Test
@@ -111,6 +127,12 @@ class PostgresNotificationsIT {
 
     private void commit(String notice) {
         transaction.executeWithoutResult(_ -> sending.sendAfterCommit(CHANNEL, List.of(notice)));
+    }
+
+    /// Sends a notification past the sender, and waits until only that one has been heard.
+    private void awaitDirect(String notice) {
+        listening.sendWithCommit(CHANNEL, List.of(notice));
+        awaitHeard(notice);
     }
 
     private void awaitHeard(String notice) {
@@ -139,7 +161,7 @@ class PostgresNotificationsIT {
                 };
         var beans = new StaticListableBeanFactory(Map.of("listener", listener));
         return new PostgresNotifications(
-                its, source, beans.getBeanProvider(NotificationListener.class));
+                its, source, beans.getBeanProvider(NotificationListener.class), nanoTime::get);
     }
 
     private static NotificationSender senderOn(DataSource source) {

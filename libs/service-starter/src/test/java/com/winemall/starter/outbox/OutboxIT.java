@@ -12,6 +12,7 @@ import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +86,7 @@ class OutboxIT {
     void the_record_contains_the_message_and_its_headers() {
         var message = aMessage();
         var traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00";
-        var before = Instant.now();
+        var before = TestClock.now();
 
         transaction.executeWithoutResult(_ ->
                 outbox.add(
@@ -101,7 +102,7 @@ class OutboxIT {
         assertThat(TestTopic.header(record, "ce_source")).isEqualTo("/test-service");
         assertThat(TestTopic.header(record, "traceparent")).isEqualTo(traceparent);
         assertThat(Instant.parse(TestTopic.header(record, "ce_time")))
-                .isBetween(before, Instant.now());
+                .isBetween(before, TestClock.now());
     }
 
     @Test

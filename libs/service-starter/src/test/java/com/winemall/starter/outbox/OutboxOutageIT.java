@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.KafkaBroker;
@@ -17,12 +16,14 @@ import com.winemall.starter.messaging.MessagesNotSent;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
+import com.winemall.test.TcpProxy;
+import com.winemall.test.TestClock;
 import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
+import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +55,8 @@ import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// An outbox with its own database and broker, which can be stopped.
+/// An outbox with its own database and broker. The producer cannot find the broker until a test
+/// calls [#endOutage].
 @NeedsBackends
 @Tag("slow")
 class OutboxOutageIT {
@@ -62,11 +67,18 @@ class OutboxOutageIT {
     private static final Duration LEASE = Duration.ofMinutes(10);
 
     private static final int BATCH_MAX = 20;
-    private static final String TOPIC = Topics.USER_EVENTS.name();
+
+    @AutoClose private static KafkaBroker broker;
+    @AutoClose private static HikariDataSource database;
 
     private final Rush rush = new Rush();
-    private final int port = FreePorts.one();
-    private final HikariDataSource database = freshDatabase();
+    private final TestClock clock = new TestClock(Instant.parse("2026-03-05T04:00:00Z"));
+    private final String topic = "outbox." + UUID.randomUUID();
+
+    @AutoClose
+    private final TcpProxy network =
+            TcpProxy.to(URI.create("kafka://" + broker.bootstrapServers()));
+
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final TransactionTemplate transaction =
             new TransactionTemplate(new JdbcTransactionManager(database));
@@ -78,7 +90,7 @@ class OutboxOutageIT {
             new DefaultKafkaProducerFactory<>(
                     Map.of(
                             "bootstrap.servers",
-                            "127.0.0.1:" + port,
+                            "127.0.0.1:" + network.port(),
                             "max.block.ms",
                             300,
                             "request.timeout.ms",
@@ -97,48 +109,57 @@ class OutboxOutageIT {
                     new KafkaTemplate<>(producers),
                     codec,
                     new MessageTracing(Tracer.NOOP, Propagator.NOOP),
-                    Clock.systemUTC());
+                    clock);
+
+    @BeforeAll
+    static void startServers(@TempDir Path logs) {
+        broker = KafkaBroker.start(logs, FreePorts.one(), FreePorts.one());
+        database = freshDatabase();
+    }
+
+    @BeforeEach
+    void beginOutage() {
+        network.shut();
+        jdbc.sql("delete from outbox").update();
+    }
 
     @AfterEach
     void close() {
         producers.destroy();
-        database.close();
     }
 
     @Test
-    void what_follows_from_a_rush_waits_for_its_end_but_not_for_ever(@TempDir Path logs) {
+    void what_follows_from_a_rush_waits_for_its_end_but_not_for_ever() {
         var table = table(limits(100, 100));
         var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
         var outbox = new Outbox(table, sender, rush);
         var messages = messages(2);
-        try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
-            createTopic();
-            rush.observe(100, Rush.DELAY_MAX);
-            transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
-            jdbc.sql(
-                            "update outbox set leased_until = leased_until - interval '46 s' where message_id = :id")
-                    .param("id", messages.getFirst().id())
-                    .update();
+        endOutage();
+        rush.observe(100, Rush.DELAY_MAX);
+        transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
+        jdbc.sql(
+                        "update outbox set leased_until = leased_until - interval '46 s' where message_id = :id")
+                .param("id", messages.getFirst().id())
+                .update();
 
-            assertThat(sender.sweep()).as("the one that has waited too long").isOne();
-            var idle = new OutboxSender(table, publisher, limits(100, 100), new Rush());
-            assertThat(idle.sweep()).as("by an instance without a crowd").isZero();
-            // A last crowd that lasts no time ends the rush.
-            rush.observe(100, Duration.ZERO);
-            assertThat(sender.sweep()).isOne();
+        assertThat(sender.sweep()).as("the one that has waited too long").isOne();
+        var idle = new OutboxSender(table, publisher, limits(100, 100), new Rush());
+        assertThat(idle.sweep()).as("by an instance without a crowd").isZero();
+        // A last crowd that lasts no time ends the rush.
+        rush.observe(100, Duration.ZERO);
+        assertThat(sender.sweep()).isOne();
 
-            assertThat(idsOnTheTopic())
-                    .containsExactlyInAnyOrderElementsOf(
-                            messages.stream().map(Outgoing::id).toList());
-        }
+        assertThat(idsOnTheTopic())
+                .containsExactlyInAnyOrderElementsOf(messages.stream().map(Outgoing::id).toList());
     }
 
     @Test
-    void messages_wait_during_a_kafka_outage(@TempDir Path logs) {
+    void messages_wait_during_a_kafka_outage() {
         var table = table(limits(100, 100));
         var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
         sender.start();
 
+        var addedAt = clock.instant();
         var id = add(new Outbox(table, sender, rush), 1).getFirst();
 
         await().atMost(TIMEOUT)
@@ -149,17 +170,16 @@ class OutboxOutageIT {
         assertThat(attempts()).containsExactly(1);
         assertThat(sender.sweep()).as("under lease again").isZero();
 
-        try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
-            createTopic();
-            await().atMost(TIMEOUT)
-                    .ignoreException(MessagesNotSent.class)
-                    .until(() -> {
-                        letTheLeasePass();
-                        return sender.sweep() == 1;
-                    });
-            assertThat(idsOnTheTopic()).isEqualTo(Set.of(id));
-            assertThat(rows()).isZero();
-        }
+        endOutage();
+        await().atMost(TIMEOUT)
+                .ignoreException(MessagesNotSent.class)
+                .until(() -> {
+                    letTheLeasePass();
+                    return sender.sweep() == 1;
+                });
+        assertThat(idsOnTheTopic()).isEqualTo(Set.of(id));
+        assertThat(headersOnTheTopic("ce_time")).containsOnly(addedAt.toString());
+        assertThat(rows()).isZero();
         sender.stop();
     }
 
@@ -182,7 +202,7 @@ class OutboxOutageIT {
         assertThat(meters.get("winemall.outbox.parked").gauge().value()).isEqualTo(3);
         assertThat(meters.get("winemall.outbox.waiting").gauge().value()).isZero();
         assertThat(meters.get("winemall.outbox.oldest.age").gauge().value())
-                .isGreaterThan(LEASE.toMillis() / 1000.0);
+                .isEqualTo(2.0 * LEASE.toSeconds());
         assertThat(attempts()).containsExactly(2, 2, 2);
 
         letTheLeasePass();
@@ -191,47 +211,43 @@ class OutboxOutageIT {
     }
 
     @Test
-    void messages_beyond_the_queue_wait_in_the_table(@TempDir Path logs) {
-        try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
-            createTopic();
-            var limits = limits(10, 100);
-            var table = table(limits);
-            var sender = new OutboxSender(table, publisher, limits, rush);
+    void messages_beyond_the_queue_wait_in_the_table() {
+        endOutage();
+        var limits = limits(10, 100);
+        var table = table(limits);
+        var sender = new OutboxSender(table, publisher, limits, rush);
 
-            var ids = add(new Outbox(table, sender, rush), 50);
-            sender.start();
+        var ids = add(new Outbox(table, sender, rush), 50);
+        sender.start();
 
-            await().atMost(TIMEOUT).until(() -> rows() == 40);
-            letTheLeasePass();
-            assertThat(List.of(sender.sweep(), sender.sweep())).containsOnly(BATCH_MAX);
-            assertThat(rows()).isZero();
-            assertThat(idsOnTheTopic()).isEqualTo(Set.copyOf(ids));
-            sender.stop();
-        }
+        await().atMost(TIMEOUT).until(() -> rows() == 40);
+        letTheLeasePass();
+        assertThat(List.of(sender.sweep(), sender.sweep())).containsOnly(BATCH_MAX);
+        assertThat(rows()).isZero();
+        assertThat(idsOnTheTopic()).isEqualTo(Set.copyOf(ids));
+        sender.stop();
     }
 
     @Test
-    void a_message_that_cannot_be_sent_does_not_affect_others(@TempDir Path logs) {
-        try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
-            createTopic();
-            var table = table(limits(100, 100));
-            var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
-            var outbox = new Outbox(table, sender, rush);
+    void a_message_that_cannot_be_sent_does_not_affect_others() {
+        endOutage();
+        var table = table(limits(100, 100));
+        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
+        var outbox = new Outbox(table, sender, rush);
 
-            var before = add(outbox, 2);
-            transaction.executeWithoutResult(_ -> outbox.add(toNowhere()));
-            var after = add(outbox, 2);
-            sender.start();
+        var before = add(outbox, 2);
+        transaction.executeWithoutResult(_ -> outbox.add(outgoing("no.such.topic")));
+        var after = add(outbox, 2);
+        sender.start();
 
-            await().atMost(TIMEOUT).until(() -> rows() == 1);
-            assertThat(idsOnTheTopic()).containsAll(before).containsAll(after);
-            letTheLeasePass();
-            assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSent.class);
-            assertThat(recordsOnTheTopic()).isEqualTo(4);
-            assertThat(attempts()).containsExactly(1);
-            assertThat(lastErrors()).contains("UnknownTopicOrPartition");
-            sender.stop();
-        }
+        await().atMost(TIMEOUT).until(() -> rows() == 1);
+        assertThat(idsOnTheTopic()).containsAll(before).containsAll(after);
+        letTheLeasePass();
+        assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSent.class);
+        assertThat(recordsOnTheTopic()).isEqualTo(4);
+        assertThat(attempts()).containsExactly(1);
+        assertThat(lastErrors()).contains("UnknownTopicOrPartition");
+        sender.stop();
     }
 
     @Test
@@ -249,23 +265,16 @@ class OutboxOutageIT {
         assertThat(triedRows()).as("not all batches are tried").isLessThanOrEqualTo(5 * BATCH_MAX);
     }
 
-    private static Outgoing toNowhere() {
+    private static Outgoing outgoing(String topic) {
         return new Outgoing(
-                "no.such.topic",
+                topic,
                 UUID.randomUUID().toString(),
                 new CustomerLeft(new CustomerId(UUID.randomUUID()), 1, Instant.EPOCH),
                 null);
     }
 
-    private static List<Outgoing> messages(int count) {
-        return Stream.generate(() ->
-                        Outgoing.to(
-                                Topics.USER_EVENTS,
-                                UUID.randomUUID().toString(),
-                                new CustomerLeft(
-                                        new CustomerId(UUID.randomUUID()), 1, Instant.EPOCH)))
-                .limit(count)
-                .toList();
+    private List<Outgoing> messages(int count) {
+        return Stream.generate(() -> outgoing(topic)).limit(count).toList();
     }
 
     private List<String> add(Outbox outbox, int count) {
@@ -275,7 +284,7 @@ class OutboxOutageIT {
     }
 
     private OutboxTable table(OutboxLimits limits) {
-        return new OutboxTable(jdbc, codec, Clock.systemUTC(), limits);
+        return new OutboxTable(jdbc, codec, clock, limits);
     }
 
     private static OutboxLimits limits(int queueMax, int attemptsMax) {
@@ -300,14 +309,10 @@ class OutboxOutageIT {
                 .single();
     }
 
-    /// Makes all rows older by the length of a lease.
+    /// Leases have the time of the database, which cannot be advanced.
     private void letTheLeasePass() {
-        jdbc.sql(
-                        """
-                        update outbox
-                        set leased_until = leased_until - :lease::interval,
-                            created_at = created_at - :lease::interval
-                        """)
+        clock.advance(LEASE);
+        jdbc.sql("update outbox set leased_until = leased_until - :lease::interval")
                 .param("lease", LEASE.toString())
                 .update();
     }
@@ -322,47 +327,47 @@ class OutboxOutageIT {
         return database;
     }
 
-    private void createTopic() {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
+    private void endOutage() {
+        network.open();
+        try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         } catch (ExecutionException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
         // The producer's `max.block.ms` is too short for the first answer of a new broker.
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> !new KafkaTemplate<>(producers).partitionsFor(TOPIC).isEmpty());
+                .until(() -> !new KafkaTemplate<>(producers).partitionsFor(topic).isEmpty());
     }
 
     /// Ids of all messages on the topic.
     private Set<String> idsOnTheTopic() {
-        return Set.copyOf(recordIdsOnTheTopic());
+        return Set.copyOf(headersOnTheTopic("ce_id"));
     }
 
     private int recordsOnTheTopic() {
-        return recordIdsOnTheTopic().size();
+        return headersOnTheTopic("ce_id").size();
     }
 
-    private List<String> recordIdsOnTheTopic() {
-        var partition = new TopicPartition(TOPIC, 0);
+    private List<String> headersOnTheTopic(String name) {
+        var partition = new TopicPartition(topic, 0);
         try (var consumer =
                 new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", "127.0.0.1:" + port),
+                        Map.of("bootstrap.servers", broker.bootstrapServers()),
                         new StringDeserializer(),
                         new ByteArrayDeserializer())) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);
-            List<String> ids = new ArrayList<>();
+            List<String> values = new ArrayList<>();
             while (consumer.position(partition) < end) {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record ->
-                                ids.add(
+                                values.add(
                                         new String(
-                                                record.headers().lastHeader("ce_id").value(),
-                                                UTF_8)));
+                                                record.headers().lastHeader(name).value(), UTF_8)));
             }
-            return ids;
+            return values;
         }
     }
 }

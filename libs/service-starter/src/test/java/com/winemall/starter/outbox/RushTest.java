@@ -19,9 +19,10 @@ class RushTest {
 
     @Test
     void a_crowd_begins_a_rush_that_ends_by_itself() {
-        rush.observe(16, Duration.ofSeconds(2));
-
+        rush.observe(16, Duration.ofMinutes(1));
         assertThat(rush.isOn()).isTrue();
+
+        rush.observe(16, Duration.ofMillis(50));
         await().atMost(Duration.ofSeconds(10)).until(() -> !rush.isOn());
     }
 }
