@@ -58,7 +58,9 @@ abstract class BrowserTest {
         assertThat(openApi.takeViolations()).as("differences from docs/openapi.yaml").isEmpty();
     }
 
+    /// Opens a page, which shows the present state of the shop and not a cached one.
     void open(String path) {
+        shop.caches().refreshGateway();
         page.navigate(address + path);
     }
 
@@ -173,8 +175,8 @@ abstract class BrowserTest {
         return page.getByRole(role, new Page.GetByRoleOptions().setName(name));
     }
 
-    void press(Locator locator, String key) {
+    static void press(Locator locator, String key) {
         locator.focus();
-        page.keyboard().press(key);
+        locator.page().keyboard().press(key);
     }
 }

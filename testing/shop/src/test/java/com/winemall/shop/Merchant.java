@@ -95,15 +95,22 @@ public final class Merchant {
     ///
     /// @param more further fields of `POST /api/events`, or other values for the usual ones
     public Sale planSale(Wine wine, int bottles, Instant start, Map<String, ?> more) {
+        return plan(start, with(wine.line(bottles), more));
+    }
+
+    /// Like [#planSale(Wine, int, Instant, Map)], for a sale of several wines.
+    ///
+    /// @param items each with at least the fields of [Wine#line]
+    public Sale planSale(List<? extends Map<String, ?>> items, Instant start, Map<String, ?> more) {
+        return plan(start, with(Map.of("items", items), more));
+    }
+
+    private Sale plan(Instant start, Map<String, ?> more) {
         var startsAt = start.truncatedTo(ChronoUnit.SECONDS);
         var usual =
                 Map.of(
                         "name",
                         "Sale " + names.incrementAndGet(),
-                        "productId",
-                        wine.id(),
-                        "quantity",
-                        bottles,
                         "startsAt",
                         startsAt,
                         "endsAt",
@@ -179,6 +186,14 @@ public final class Merchant {
         change.accept(after);
         save(section, after);
         afterTest(() -> save(section, before));
+    }
+
+    /// Like [#changeSettings], for settings that decide who may see or order wine. All services use
+    /// the change before the test goes on, and the former values before the next test begins.
+    public void changeAccess(String section, Consumer<ObjectNode> change) {
+        afterTest(shop.caches()::awaitSettings);
+        changeSettings(section, change);
+        shop.caches().awaitSettings();
     }
 
     /// Registers a step that undoes a change of the test. The last one registered runs first.

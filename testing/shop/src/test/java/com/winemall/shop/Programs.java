@@ -7,6 +7,7 @@ import com.winemall.test.Backends;
 import com.winemall.test.RunningClock;
 import com.winemall.test.TestClock;
 
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.util.FileSystemUtils;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /// Runs the seven services and the simulators of their providers in this JVM, with the settings of
@@ -42,6 +44,7 @@ final class Programs implements AutoCloseable {
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private final Path data = temporaryDirectory();
     private final List<ConfigurableApplicationContext> simulators;
+    private final List<ApplicationContext> contexts = new CopyOnWriteArrayList<>();
     private final Services services;
 
     /// Returns when all programs have started.
@@ -53,10 +56,7 @@ final class Programs implements AutoCloseable {
         var kafka = CompletableFuture.supplyAsync(Backends.get()::kafkaServers);
         var redis = CompletableFuture.supplyAsync(Backends.get()::redisPort);
         simulators = SIMULATORS.stream().map(this::startSimulator).toList();
-        services =
-                new Services(
-                        serviceArguments(kafka.join(), redis.join()),
-                        context -> context.registerBean(RunningClock.class));
+        services = new Services(serviceArguments(kafka.join(), redis.join()), this::prepareService);
         startServices();
     }
 
@@ -70,6 +70,10 @@ final class Programs implements AutoCloseable {
         return URI.create("http://localhost:" + port("gateway"));
     }
 
+    Caches caches() {
+        return new Caches(contexts);
+    }
+
     @Override
     public void close() {
         services.stop();
@@ -79,6 +83,12 @@ final class Programs implements AutoCloseable {
 
     private int port(String program) {
         return ports.computeIfAbsent(program, _ -> FreePorts.one());
+    }
+
+    private void prepareService(GenericApplicationContext context) {
+        context.registerBean(RunningClock.class);
+        context.registerBean(FailingWine.class);
+        contexts.add(context);
     }
 
     private void startServices() {
@@ -118,6 +128,10 @@ final class Programs implements AutoCloseable {
 
         arguments.add("gateway:server.port=" + port("gateway"));
         arguments.add("gateway:winemall.metrics.port=0");
+        arguments.add("gateway:winemall.pages.fault-panel=http://localhost:8092");
+        // Browser tests serve stand-ins for the scripts of these providers.
+        arguments.add(
+                "gateway:winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com");
         for (var service : SERVICES) {
             arguments.add("winemall.services." + service + ".address=" + address(service));
             arguments.add(service + ":server.port=" + port(service));

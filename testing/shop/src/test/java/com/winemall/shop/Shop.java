@@ -28,6 +28,7 @@ public final class Shop implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     private final Programs programs = new Programs();
+    private final Caches caches = programs.caches();
     private final MallClient gateway = new MallClient(programs.address("gateway")).patient();
     private final Merchant merchant =
             new Merchant(this, new Login(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));
@@ -54,6 +55,10 @@ public final class Shop implements AutoCloseable {
 
     public Merchant merchant() {
         return merchant;
+    }
+
+    public Caches caches() {
+        return caches;
     }
 
     public Instant now() {
