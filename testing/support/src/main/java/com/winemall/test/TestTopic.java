@@ -5,7 +5,20 @@ import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
-
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -25,22 +38,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
-
 import tools.jackson.databind.json.JsonMapper;
-
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 
 /// Sends and reads messages of a topic, as another service would.
 public final class TestTopic<M extends Message> implements AutoCloseable {
@@ -118,6 +116,22 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
                 message.key(),
                 JSON.writeValueAsBytes(message),
                 headers(id, Topic.nameOf(message.getClass())));
+    }
+
+    /// Sends all messages before it waits for the broker, so that they arrive like a rush.
+    public void sendAll(Collection<? extends M> messages) {
+        messages.stream()
+                .map(message ->
+                        send(
+                                PRODUCER.obtain(),
+                                name,
+                                message.key(),
+                                JSON.writeValueAsBytes(message),
+                                headers(
+                                        UUID.randomUUID().toString(),
+                                        Topic.nameOf(message.getClass()))))
+                .toList()
+                .forEach(TestTopic::confirmed);
     }
 
     /// Sends a message to the partition of an earlier one, so that it is handled after that one.
