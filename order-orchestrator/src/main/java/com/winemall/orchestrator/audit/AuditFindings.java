@@ -4,7 +4,6 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
-
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -17,11 +16,6 @@ import com.winemall.audit.order.Doubts;
 import com.winemall.audit.order.NoticedRewind;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.FreshIds;
-
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
-import org.springframework.transaction.annotation.Transactional;
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -32,6 +26,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.annotation.Transactional;
 
 /// The table `audit_finding`. A finding is identified by its rule and its subject until it is
 /// resolved. If the same violation comes back later, it is a new finding.

@@ -3,14 +3,12 @@ package com.winemall.orchestrator.audit;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /// Says which audit runs in the background, on which instance, and how far it is. The lease has the
 /// database's time, on which all instances agree. The schedule has the time of the service's clock,

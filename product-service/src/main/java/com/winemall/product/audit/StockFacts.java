@@ -5,7 +5,6 @@ import com.winemall.audit.AuditFacts;
 import com.winemall.audit.CopyRepair;
 import com.winemall.contracts.OrderId;
 import com.winemall.product.stock.OpenOrders;
-
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

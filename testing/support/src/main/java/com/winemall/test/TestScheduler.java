@@ -1,8 +1,5 @@
 package com.winemall.test;
 
-import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
-import org.springframework.scheduling.support.TaskUtils;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -10,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.support.TaskUtils;
 
 /// Runs the timers of a service at their usual intervals, and also when an interval has passed on
 /// the [TestClock]. As in a shipped service, a timer never runs twice at the same time.

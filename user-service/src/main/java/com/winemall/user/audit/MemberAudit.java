@@ -8,12 +8,10 @@ import com.winemall.contracts.OrderId;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.PaidOrderListener;
 import com.winemall.user.member.LeaveHandler;
-
+import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.support.TransactionOperations;
-
-import java.util.UUID;
 
 /// What the audit of the whole shop compares with the other services to find lost events, and this
 /// service's part in the repairs.

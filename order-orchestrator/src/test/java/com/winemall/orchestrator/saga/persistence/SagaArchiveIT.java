@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.saga.persistence;
 
 import static com.winemall.orchestrator.OtherServices.WINE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +28,8 @@ import com.winemall.orchestrator.saga.Sagas;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,12 +38,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-
-import java.time.Duration;
-import java.util.List;
 
 @OrchestratorServiceTest
 @Tag("slow")
