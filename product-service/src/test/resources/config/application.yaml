@@ -1,9 +1,4 @@
-# What tests have no time to wait for.
-winemall:
-  replenishment:
-    retry-delays: [200ms, 400ms]
-    rest-after-failure: 1m
-    deliveries.secret: whsec_YSBzZWNyZXQgdGhhdCBpcyBsb25nIGVub3VnaCBmb3IgYSB0ZXN0
+winemall.replenishment.deliveries.secret: whsec_YSBzZWNyZXQgdGhhdCBpcyBsb25nIGVub3VnaCBmb3IgYSB0ZXN0
 
 # Tests share it, and some are about a factory that fails.
 resilience4j.circuitbreaker.instances.factory.minimum-number-of-calls: 1000

@@ -26,10 +26,9 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.test.AddedColumns;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -40,7 +39,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Commands and requests while a newer version's migration adds columns.
-@ServiceTest
+@ProductServiceTest
 @Tag("nightly")
 class AddedColumnsIT {
 
@@ -126,7 +125,7 @@ class AddedColumnsIT {
                 null,
                 hold,
                 hold,
-                Instant.now().plus(Duration.ofDays(1)));
+                TestClock.now().plus(Duration.ofDays(1)));
     }
 
     private static CommandId id(OrderId order, String step) {

@@ -18,10 +18,10 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -32,11 +32,14 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class AdvertisementIT {
 
     private static final String AD_MANAGER = "ads@winemall.test";
+
+    /// A wine stays sold out while ten minutes pass.
+    private static final Duration HOLD = Duration.ofHours(1);
 
     private final JdbcClient jdbc;
     private final RestTestClient http;
@@ -72,12 +75,12 @@ class AdvertisementIT {
                         event -> {
                             assertThat(event.adManagerEmail()).isEqualTo(AD_MANAGER);
                             assertThat(event.title().en()).startsWith("Domaine Test Clos de Test");
-                            assertThat(event.at()).isBeforeOrEqualTo(Instant.now());
+                            assertThat(event.at()).isBeforeOrEqualTo(TestClock.now());
                         });
         assertThat(isAdvertised(wine)).isFalse();
         release(order, wine, 2);
         assertThat(isAdvertised(wine)).as("it may be gone again in a moment").isFalse();
-        tenMinutesPass(wine);
+        tenMinutesPass();
         events.await(event -> isAbout(wine, event, AdResumptionRequested.class));
         assertThat(isAdvertised(wine)).isTrue();
 
@@ -100,7 +103,8 @@ class AdvertisementIT {
             release(take(wine, 1), wine, 1);
         }
         var last = take(wine, 1);
-        assertThat(tenMinutesPass(wine)).as("time counts only while it is available").isFalse();
+        tenMinutesPass();
+        assertThat(isSuspended(wine)).as("time counts only while it is available").isTrue();
         release(last, wine, 1);
         events.await(6, event -> isAbout(wine, event, StockReplenished.class));
 
@@ -109,7 +113,7 @@ class AdvertisementIT {
                 .containsOnlyOnce(AdSuspensionRequested.class)
                 .doesNotContain(AdResumptionRequested.class);
 
-        tenMinutesPass(wine);
+        tenMinutesPass();
         await().until(() -> isAdvertised(wine));
         take(wine, 1);
         events.await(2, event -> isAbout(wine, event, AdSuspensionRequested.class));
@@ -129,7 +133,7 @@ class AdvertisementIT {
             assertThat(isAdvertised(wine)).isFalse();
         }
         wines.receive(later, 1, "back").expectStatus().isOk();
-        tenMinutesPass(later);
+        tenMinutesPass();
         events.await(event -> isAbout(later, event, AdResumptionRequested.class));
         assertThat(told(later))
                 .containsExactly(
@@ -156,7 +160,7 @@ class AdvertisementIT {
         wines.change(wine, Map.of("advertised", false)).expectStatus().isOk();
 
         release(order, wine, 1);
-        tenMinutesPass(wine);
+        tenMinutesPass();
         await().until(() -> !isSuspended(wine));
 
         // The events of a wine keep their order, so a message would come before this one.
@@ -166,18 +170,8 @@ class AdvertisementIT {
         assertThat(isAdvertised(wine)).isFalse();
     }
 
-    /// Makes it ten minutes longer that a suspended wine has been available.
-    ///
-    /// @return false if the wine does not count as available
-    private boolean tenMinutesPass(ProductId wine) {
-        return jdbc.sql(
-                                """
-                                update ad_suspension set back_since = back_since - interval '10 minutes'
-                                where product_id = ? and back_since is not null
-                                """)
-                        .param(wine.value())
-                        .update()
-                == 1;
+    private static void tenMinutesPass() {
+        TestClock.RUNNING.advance(Duration.ofMinutes(10));
     }
 
     private boolean isSuspended(ProductId wine) {
@@ -194,7 +188,7 @@ class AdvertisementIT {
 
     private OrderId take(ProductId wine, int units) {
         var order = new OrderId(UUID.randomUUID());
-        commands.send(Asked.reserve(order, null, new OrderLine(wine, units)));
+        commands.send(Asked.reserve(order, null, HOLD, new OrderLine(wine, units)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
         return order;
     }

@@ -1,5 +1,6 @@
 package com.winemall.product;
 
+import static com.winemall.product.stock.Asked.HOLD;
 import static com.winemall.product.stock.Asked.allot;
 import static com.winemall.product.stock.Asked.commit;
 import static com.winemall.product.stock.Asked.earmark;
@@ -8,6 +9,7 @@ import static com.winemall.product.stock.Asked.reserve;
 import static com.winemall.product.stock.Asked.reserveOrQueue;
 import static com.winemall.product.stock.Asked.returnAllotment;
 import static com.winemall.product.stock.Asked.takeBack;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,11 +38,10 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -56,11 +57,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Allotments of sale events, over Kafka and PostgreSQL.
-@ServiceTest
+@ProductServiceTest
 class AllotmentIT {
 
     private static final long PRICE = 19_000;
-    private static final Duration SHORT = Duration.ofMillis(400);
 
     private final JdbcClient jdbc;
     private final RestTestClient http;
@@ -132,7 +132,7 @@ class AllotmentIT {
     void a_planned_event_gets_what_is_received_for_it_ahead_of_the_queue() {
         var wine = wines.add(3);
         commands.send(
-                reserveOrQueue(anOrder(), null, Instant.now().plusSeconds(600), units(wine, 4)));
+                reserveOrQueue(anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
         replies.await(reply -> reply instanceof StockAwaited it && it.productId().equals(wine));
         var planned = earmark(event, wine, 8, 1);
 
@@ -183,7 +183,10 @@ class AllotmentIT {
         handler.handle(
                 List.of(
                         reserveOrQueue(
-                                anOrder(), null, Instant.now().plusSeconds(600), units(wine, 1))));
+                                anOrder(),
+                                null,
+                                TestClock.now().plusSeconds(600),
+                                units(wine, 1))));
         var command =
                 new ReturnAllotment(returnAllotment(event).commandId(), event, transferTo, null);
 
@@ -270,13 +273,13 @@ class AllotmentIT {
         var wine = wines.add(150);
         commands.send(allot(event, wine, 100, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);
-        var orders = IntStream.range(0, 1_000).mapToObj(_ -> anOrder()).toList();
+        var orders = IntStream.range(0, 1_000).mapToObj(_ -> anOrder()).collect(toSet());
         List<ReserveStock> crowd =
                 orders.stream().map(order -> reserve(order, event, units(wine, 1))).toList();
 
-        crowd.parallelStream().forEach(commands::send);
+        commands.sendAll(crowd);
         var first = replies.await(1_000, reply -> orders.contains(reply.orderId()));
-        crowd.parallelStream().forEach(commands::send);
+        commands.sendAll(crowd);
         var all = replies.await(2_000, reply -> orders.contains(reply.orderId()));
 
         assertThat(first).filteredOn(StockReserved.class::isInstance).hasSize(100);
@@ -292,8 +295,10 @@ class AllotmentIT {
         commands.send(allot(event, wine, 5, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);
         var first = anOrder();
-        commands.send(reserve(first, event, SHORT, units(wine, 5)));
+        commands.send(reserve(first, event, units(wine, 5)));
         replies.await(reply -> reply.orderId().equals(first));
+
+        TestClock.RUNNING.advance(HOLD);
 
         await().untilAsserted(() -> assertThat(stock(wine)).isEqualTo(new Stock(5, 5, 5, 0)));
         assertThat(available(wine)).as("in the shop").isZero();
@@ -347,7 +352,7 @@ class AllotmentIT {
         var waiting = anOrder();
         commands.send(
                 reserveOrQueue(
-                        waiting, null, Instant.now().plus(Duration.ofDays(1)), units(wine, 2)));
+                        waiting, null, TestClock.now().plus(Duration.ofDays(1)), units(wine, 2)));
         replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(waiting));
 
         commands.send(returnAllotment(event));

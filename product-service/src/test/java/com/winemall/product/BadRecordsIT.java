@@ -14,10 +14,9 @@ import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.test.BadRecords;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -29,7 +28,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class BadRecordsIT {
 
@@ -66,7 +65,7 @@ class BadRecordsIT {
                                 5,
                                 new CustomerId(UUID.randomUUID()),
                                 "CJ",
-                                Instant.now(),
+                                TestClock.now(),
                                 false,
                                 List.of(new Parcel("1", null)),
                                 List.of()),

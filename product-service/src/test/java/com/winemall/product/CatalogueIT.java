@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.json.JsonCompareMode;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-@ServiceTest
+@ProductServiceTest
 class CatalogueIT {
 
     private final int port;
@@ -449,18 +450,18 @@ class CatalogueIT {
     @Test
     void a_price_that_was_cut_is_compared_with_the_lowest_of_the_weeks_before() {
         var wine = wines.add(Map.of("country", country, "price", 60_000));
-        laterBy(wine, 2);
+        daysPass(2);
 
         assertThat(priceBefore(wine, 70_000)).isNull();
         assertThat(priceBefore(wine, 65_000)).isNull();
         assertThat(priceBefore(wine, 50_000)).isEqualTo(60_000);
         assertThat(priceBefore(wine, 55_000)).isNull();
 
-        laterBy(wine, 15);
+        daysPass(15);
         assertThat(priceBefore(wine, 40_000)).isEqualTo(50_000);
-        laterBy(wine, 15);
+        daysPass(15);
         assertThat(priceBefore(wine, 39_000)).isEqualTo(40_000);
-        laterBy(wine, 21);
+        daysPass(21);
         assertThat(priceBefore(wine, 39_000)).isNull();
     }
 
@@ -469,7 +470,7 @@ class CatalogueIT {
         var wine = wines.add(Map.of("price", 450_000));
         assertThat(priceBefore(wine, 45_000)).isNull();
 
-        laterBy(wine, 30);
+        daysPass(30);
         assertThat(priceBefore(wine, 400_000)).isNull();
         assertThat(priceBefore(wine, 40_000)).as("the real cut").isEqualTo(45_000);
     }
@@ -477,7 +478,7 @@ class CatalogueIT {
     @Test
     void a_price_that_was_never_offered_is_not_advertised_as_a_cut() {
         var wine = wines.add(Map.of("price", 90_000, "forSale", false));
-        laterBy(wine, 5);
+        daysPass(5);
         wines.change(wine, Map.of("forSale", true)).expectStatus().isOk();
 
         assertThat(priceBefore(wine, 45_000)).isNull();
@@ -486,7 +487,7 @@ class CatalogueIT {
     @Test
     void the_merchant_can_end_a_cut_from_a_mistake_that_was_noticed_late() {
         var wine = wines.add(Map.of("price", 450_000));
-        laterBy(wine, 3);
+        daysPass(3);
         assertThat(priceBefore(wine, 45_000)).isEqualTo(450_000);
 
         wines.change(wine, Map.of("priceBefore", 99_000)).expectStatus().isBadRequest();
@@ -504,20 +505,8 @@ class CatalogueIT {
                 .priceBefore();
     }
 
-    private void laterBy(ProductId wine, int days) {
-        jdbc.sql(
-                        "update product set created_at = created_at - make_interval(days => ?) where id = ?")
-                .params(days, wine.value())
-                .update();
-        jdbc.sql(
-                        """
-                        update former_price
-                        set ended_at = ended_at - make_interval(days => :days)
-                        where product_id = :id
-                        """)
-                .param("days", days)
-                .param("id", wine.value())
-                .update();
+    private static void daysPass(int days) {
+        TestClock.RUNNING.advance(Duration.ofDays(days));
     }
 
     @Test

@@ -24,10 +24,9 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 /// What staff do to the stock by hand.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class CorrectionIT {
 
@@ -271,7 +270,7 @@ class CorrectionIT {
         assertThat(openOrders(wine)).containsExactlyInAnyOrder(shipped, collected);
 
         var customer = new CustomerId(UUID.randomUUID());
-        var now = Instant.now();
+        var now = TestClock.now();
         var shipment =
                 new OrderShipped(
                         shipped,

@@ -23,10 +23,9 @@ import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.product.stock.Taking;
 import com.winemall.product.stock.Taking.FromOrder;
 import com.winemall.product.stock.Taking.FromSale;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +39,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class CounterSaleIT {
 
@@ -113,7 +112,7 @@ class CounterSaleIT {
         commands.handle(
                 List.of(
                         Asked.allot(sale, wine, 3, null, 1),
-                        new PromiseAllotment(new CommandId("promise"), sale, 2, Instant.now()),
+                        new PromiseAllotment(new CommandId("promise"), sale, 2, TestClock.now()),
                         Asked.reserve(unpaid, sale, one),
                         Asked.reserve(paid, null, one),
                         Asked.commit(paid, one)));

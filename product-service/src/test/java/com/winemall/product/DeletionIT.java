@@ -19,7 +19,6 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Wines that were entered by mistake.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class DeletionIT {
 

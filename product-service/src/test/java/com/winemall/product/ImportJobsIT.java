@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.test.LockWaits;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,7 +27,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 /// The console's import of wines, which runs in the background.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class ImportJobsIT {
 

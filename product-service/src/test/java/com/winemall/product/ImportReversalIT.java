@@ -13,8 +13,9 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.test.LockWaits;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// What the merchant does after an import: publishing its drafts, and undoing it.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class ImportReversalIT {
 
@@ -67,10 +68,8 @@ class ImportReversalIT {
     @Test
     void a_changed_wine_gets_its_values_back_and_the_wrong_price_is_remembered_but_makes_no_cut() {
         var wine = wines.add(Map.of("producer", producer));
+        TestClock.RUNNING.advance(Duration.ofDays(30));
         order(wine);
-        jdbc.sql("update product set created_at = created_at - interval '30 days' where id = ?")
-                .param(wine.value())
-                .update();
         var before = wines.get(wine);
         var id =
                 imported(

@@ -11,7 +11,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +29,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
 /// A list of 20,000 wines while the shop sells. [LargeImportBenchmark] measures the times.
-@ServiceTest
+@ProductServiceTest
 @Tag("nightly")
 class LargeImportIT {
 
@@ -97,17 +96,18 @@ class LargeImportIT {
 
         var ids = imports.get("/jobs").findValuesAsString("id");
         for (var id : ids.subList(1, 3)) {
-            assertThat(
-                            whileSelling(() -> imports.complete(id, "reversal"), onSale)
-                                    .path("undone")
-                                    .asInt())
-                    .isEqualTo(ROWS);
+            assertThat(whileSelling(() -> undo(id), onSale).path("undone").asInt()).isEqualTo(ROWS);
         }
+    }
+
+    private JsonNode undo(String id) {
+        imports.answer("/jobs/" + id + "/reversal", new byte[0]);
+        return imports.awaitEndOfLongWork(id);
     }
 
     String importWhileSelling(byte[] file, ProductId onSale) {
         return WineImports.counts(
-                whileSelling(() -> imports.awaitEnd(imports.start("", file)), onSale));
+                whileSelling(() -> imports.awaitEndOfLongWork(imports.start("", file)), onSale));
     }
 
     /// Sells a bottle ten times a second until the work has ended.

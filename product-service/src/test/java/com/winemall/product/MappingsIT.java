@@ -1,13 +1,12 @@
 package com.winemall.product;
 
-import com.winemall.test.ServiceTest;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.SchemaValidationException;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /// The service does not validate its mappings when it starts, so this test does.
-@ServiceTest
+@ProductServiceTest
 class MappingsIT {
 
     @Test

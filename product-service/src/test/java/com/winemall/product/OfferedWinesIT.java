@@ -16,7 +16,6 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// What the merchant can do to a wine while sales offer it and customers order it.
-@ServiceTest
+@ProductServiceTest
 class OfferedWinesIT {
 
     private final Wines wines;

@@ -8,7 +8,6 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.test.OtherVersions;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.util.UUID;
@@ -19,7 +18,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Messages of older and newer versions of the other services.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class OtherVersionsIT {
 

@@ -9,10 +9,11 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,7 +28,7 @@ import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
 import tools.jackson.databind.JsonNode;
 
 /// Wines as a CSV file, there and back.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class ProductFileIT {
 
@@ -154,6 +155,7 @@ class ProductFileIT {
         upload(NEW_WINES + rows, "").expectStatus().isOk();
 
         assertThat(count("코떼")).isEqualTo(101);
+        TestClock.RUNNING.advance(Duration.ofSeconds(5));
         await().until(() -> count("꼬테") == 101);
     }
 

@@ -1,6 +1,8 @@
 package com.winemall.product;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,17 +22,17 @@ import com.winemall.contracts.reply.StockReply.StockAwaited;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -46,12 +48,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Replenishment requests, calls to the factory, and its deliveries.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class ReplenishmentIT {
 
     private static final byte[] SECRET = "a secret that is long enough for a test".getBytes(UTF_8);
     private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// The defaults of `FactoryCalls`.
+    private static final List<Duration> RETRY_DELAYS =
+            Stream.of(1, 3, 10, 60, 300).map(Duration::ofSeconds).toList();
+
+    private static final Duration PAUSE_WHEN_NOT_CALLED = Duration.ofSeconds(3);
+
+    /// A wine stays sold out during all retries.
+    private static final Duration HOLD = Duration.ofHours(1);
 
     private final FactoryServer factory;
     private final SparedFactory spared;
@@ -91,9 +102,9 @@ class ReplenishmentIT {
     @Test
     void a_thousand_refused_reservations_open_one_request() {
         var wine = wine(0, 60);
-        var orders = IntStream.range(0, 1000).mapToObj(_ -> anOrder()).toList();
+        var orders = IntStream.range(0, 1000).mapToObj(_ -> anOrder()).collect(toSet());
 
-        orders.parallelStream().forEach(order -> commands.send(reserve(order, wine, 1)));
+        commands.sendAll(orders.stream().map(order -> reserve(order, wine, 1)).toList());
 
         replies.await(1000, reply -> orders.contains(reply.orderId()));
         awaitStatus(wine, "ORDERED");
@@ -172,9 +183,10 @@ class ReplenishmentIT {
                         """
                         insert into replenishment (
                             id, product_id, quantity, status, created_at, updated_at, next_attempt_at)
-                        values (gen_random_uuid(), :wine, 12, 'OPEN', now(), now(), now())
+                        values (gen_random_uuid(), :wine, 12, 'OPEN', :now, :now, :now)
                         """)
                 .param("wine", wine.value())
+                .param("now", utc(TestClock.now()))
                 .update();
 
         awaitStatus(wine, "ORDERED");
@@ -189,14 +201,19 @@ class ReplenishmentIT {
         take(wine, 5);
         refuse(wine);
 
+        for (int retry = 0; retry < RETRY_DELAYS.size(); retry++) {
+            int attempts = retry + 1;
+            await().until(() -> requests(wine).getFirst().attempts() >= attempts);
+            TestClock.RUNNING.advance(RETRY_DELAYS.get(retry));
+        }
         awaitStatus(wine, "FAILED");
 
         var request = requests(wine).getFirst();
-        assertThat(request.attempts()).isEqualTo(3);
+        assertThat(request.attempts()).isEqualTo(6);
         assertThat(request.lastError()).isEqualTo("HTTP 503");
-        assertThat(factory.calls(wine)).hasSize(3);
+        assertThat(factory.calls(wine)).hasSize(6);
         var failed = (ReplenishmentFailed) events.await(event -> isFailureOf(wine, event));
-        assertThat(failed.attempts()).isEqualTo(3);
+        assertThat(failed.attempts()).isEqualTo(6);
         assertThat(failed.lastError()).isEqualTo("HTTP 503");
         assertThat(failed.quantity()).isEqualTo(12);
         assertThat(failed.stockManagerEmail()).isEqualTo("stock@winemall.test");
@@ -212,7 +229,7 @@ class ReplenishmentIT {
         var letter = deadLetter(request);
         assertThat(letter.get("consumer").asString()).isEqualTo("factory");
         assertThat(letter.get("error").asString()).isEqualTo("HTTP 503");
-        assertThat(letter.get("attempts").asInt()).isEqualTo(3);
+        assertThat(letter.get("attempts").asInt()).isEqualTo(6);
         http.post()
                 .uri("/dead-letters/{id}/redrive", letter.get("id").asString())
                 .header("Authorization", "Bearer " + admin)
@@ -229,6 +246,8 @@ class ReplenishmentIT {
         spared.spareOnce(wine);
 
         refuse(wine);
+        await().until(() -> isDueWithin(PAUSE_WHEN_NOT_CALLED, wine));
+        TestClock.RUNNING.advance(PAUSE_WHEN_NOT_CALLED);
 
         awaitStatus(wine, "ORDERED");
         assertThat(requests(wine).getFirst().attempts()).isOne();
@@ -251,7 +270,7 @@ class ReplenishmentIT {
                             new ReplenishmentId(UUID.randomUUID()),
                             new ProductId(UUID.randomUUID()),
                             1,
-                            Instant.now());
+                            TestClock.now());
             work.sendRaw(unknown.key(), "{".getBytes(UTF_8), Map.of("ce_type", "x"));
             work.send(unknown);
 
@@ -354,14 +373,7 @@ class ReplenishmentIT {
     @Test
     void a_delivery_long_after_a_failure_belongs_to_no_request() {
         var wine = failed();
-        jdbc.sql(
-                        """
-                        update replenishment
-                        set updated_at = updated_at - interval '1 month'
-                        where product_id = :wine
-                        """)
-                .param("wine", wine.value())
-                .update();
+        TestClock.RUNNING.advance(Duration.ofDays(30));
 
         deliver("late/" + wine, wine, 12).expectStatus().isAccepted();
 
@@ -386,7 +398,7 @@ class ReplenishmentIT {
     void a_delivery_with_an_invalid_signature_is_refused() {
         var wine = wines.add(1);
         var body = body("forged/" + wine, wine, 5);
-        var now = Instant.now().getEpochSecond();
+        var now = TestClock.now().getEpochSecond();
         var good = signature("m", now, body);
 
         assertBadSignature(post(body, Map.of()));
@@ -406,7 +418,7 @@ class ReplenishmentIT {
     void a_message_that_is_replayed_changes_nothing() {
         var wine = wines.add(0);
         var body = body("replayed/" + wine, wine, 5);
-        var now = Instant.now().getEpochSecond();
+        var now = TestClock.now().getEpochSecond();
         var headers = headers("m", now, signature("m", now, body));
 
         post(body, headers).expectStatus().isAccepted();
@@ -418,7 +430,7 @@ class ReplenishmentIT {
     @Test
     void a_body_of_two_megabytes_is_refused_though_its_signature_is_valid() {
         var body = new byte[2 << 20];
-        var now = Instant.now().getEpochSecond();
+        var now = TestClock.now().getEpochSecond();
 
         post(body, headers("m", now, signature("m", now, body)))
                 .expectStatus()
@@ -447,7 +459,7 @@ class ReplenishmentIT {
     void an_invalid_delivery_is_refused_even_if_it_is_signed(String template) {
         var wine = wines.add(1);
         var body = template.formatted(wine).getBytes(UTF_8);
-        var now = Instant.now().getEpochSecond();
+        var now = TestClock.now().getEpochSecond();
 
         post(body, headers("m", now, signature("m", now, body)))
                 .expectStatus()
@@ -533,7 +545,7 @@ class ReplenishmentIT {
                 new ReplenishmentId(request.id()),
                 new ProductId(request.productId()),
                 request.quantity(),
-                Instant.now());
+                TestClock.now());
     }
 
     private void take(ProductId wine, int units) {
@@ -554,6 +566,15 @@ class ReplenishmentIT {
                         () -> assertThat(requests(wine)).extracting(Seen::status).contains(status));
     }
 
+    /// A request whose call is under way is not due before its lease ends.
+    private boolean isDueWithin(Duration time, ProductId wine) {
+        return jdbc.sql(
+                        "select next_attempt_at <= ? or status <> 'OPEN' from replenishment where product_id = ?")
+                .params(utc(TestClock.now().plus(time)), wine.value())
+                .query(Boolean.class)
+                .single();
+    }
+
     private List<Seen> requests(ProductId wine) {
         return list("?productId=" + wine).content();
     }
@@ -571,7 +592,7 @@ class ReplenishmentIT {
 
     private RestTestClient.ResponseSpec deliver(String id, ProductId wine, int quantity) {
         var body = body(id, wine, quantity);
-        var now = Instant.now().getEpochSecond();
+        var now = TestClock.now().getEpochSecond();
         return post(body, headers("msg/" + id, now, signature("msg/" + id, now, body)));
     }
 
@@ -623,11 +644,11 @@ class ReplenishmentIT {
     }
 
     private static ReserveStock reserve(OrderId order, ProductId wine, int units) {
-        return Asked.reserve(order, null, new OrderLine(wine, units));
+        return Asked.reserve(order, null, HOLD, new OrderLine(wine, units));
     }
 
     private static ReserveStock reserveOrQueue(OrderId order, ProductId wine, int units) {
-        var until = Instant.now().plus(Duration.ofDays(1));
+        var until = TestClock.now().plus(Duration.ofDays(1));
         return Asked.reserveOrQueue(order, null, until, new OrderLine(wine, units));
     }
 

@@ -5,8 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class SearchIT {
 
@@ -242,6 +243,8 @@ class SearchIT {
                         """)
                 .param("id", wine.value())
                 .update();
+
+        TestClock.RUNNING.advance(Duration.ofSeconds(5));
 
         await().until(() -> found("epilogue").equals(List.of(wine)));
     }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.starter.timer.DueRows;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
 /// Filters with their counts, what a search understands, and the merchant's own terms.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class ShelfIT {
 

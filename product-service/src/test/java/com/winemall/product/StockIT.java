@@ -1,5 +1,6 @@
 package com.winemall.product;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,7 +25,7 @@ import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.Asked;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -40,7 +41,7 @@ import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-@ServiceTest
+@ProductServiceTest
 class StockIT {
 
     private static final Duration HOLD = Duration.ofMinutes(6);
@@ -191,8 +192,10 @@ class StockIT {
     void an_expired_hold_returns_its_units() {
         var wine = wines.add(1);
         var order = anOrder();
-        commands.send(reserve(order, Duration.ofMillis(300), units(wine, 1)));
+        commands.send(reserve(order, HOLD, units(wine, 1)));
         replies.await(reply -> reply.orderId().equals(order));
+
+        TestClock.RUNNING.advance(HOLD);
 
         await().untilAsserted(() -> assertThat(stock(wine)).isEqualTo(new Stock(1, 0, 1, 0)));
         await().until(() ->
@@ -266,8 +269,9 @@ class StockIT {
         replies.await(
                 3, reply -> reply instanceof StockReleased it && orders.contains(it.orderId()));
         var again = anOrder();
-        commands.send(reserve(again, Duration.ofMillis(300), units(wine, 3)));
+        commands.send(reserve(again, HOLD, units(wine, 3)));
         replies.await(reply -> reply.orderId().equals(again));
+        TestClock.RUNNING.advance(HOLD);
 
         // The hold expires without another order for the wine: the sweeper finds it.
         var second = events.await(event -> isOf(wine, event) && event.version() == 4);
@@ -337,7 +341,9 @@ class StockIT {
         var order = anOrder();
         commands.send(reserve(order, HOLD, units(wine, 1)));
         replies.await(reply -> reply.orderId().equals(order));
-        jdbc.sql("update stock_hold set expires_at = now() - interval '1s' where order_id = :id")
+        // If the clock were advanced, the sweeper would end the hold before the delivery can.
+        jdbc.sql("update stock_hold set expires_at = :now where order_id = :id")
+                .param("now", utc(TestClock.now()))
                 .param("id", order.value())
                 .update();
 
@@ -459,7 +465,7 @@ class StockIT {
     }
 
     private static ReserveStock reserveOrQueue(OrderId order, OrderLine line) {
-        return Asked.reserveOrQueue(order, null, Instant.now().plus(Duration.ofDays(1)), line);
+        return Asked.reserveOrQueue(order, null, TestClock.now().plus(Duration.ofDays(1)), line);
     }
 
     private static boolean isOf(ProductId wine, ProductEvent event) {

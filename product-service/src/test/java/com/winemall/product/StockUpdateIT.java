@@ -19,7 +19,7 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.OpenOrders;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 /// Stock that a till reports. Each test has a wine of ten bottles.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class StockUpdateIT {
 
@@ -70,7 +70,7 @@ class StockUpdateIT {
 
     @Test
     void a_receipt_counts_once_and_another_one_that_looks_alike_counts_too() {
-        var at = Instant.now();
+        var at = TestClock.now();
 
         assertThat(Stream.of(1, 2).parallel().map(_ -> sell("r-1", 1, at)))
                 .containsExactlyInAnyOrder("RECORDED", "ALREADY_RECORDED");
@@ -93,7 +93,7 @@ class StockUpdateIT {
     void a_count_includes_paid_bottles_that_wait_for_their_pick_up() {
         collect(paid(1));
         paid(3);
-        var at = Instant.now();
+        var at = TestClock.now();
 
         assertThat(count(9, at)).isEqualTo("RECORDED");
         assertThat(count(9, at)).isEqualTo("ALREADY_RECORDED");
@@ -108,13 +108,13 @@ class StockUpdateIT {
         var collected = paid(2);
         var cancelled = paid(1);
         var broken = paid(1);
-        var at = Instant.now();
+        var at = TestClock.now();
         collect(collected);
         takeBack(returned, false);
         takeBack(cancelled, false);
         takeBack(broken, true);
         paid(1);
-        sell("r-1", 3, Instant.now());
+        sell("r-1", 3, TestClock.now());
         wines.receive(wine, 12, "delivery").expectStatus().isOk();
         assertOnHand(15);
 
@@ -126,7 +126,7 @@ class StockUpdateIT {
 
     @Test
     void what_happened_before_a_count_does_not_count_twice_whenever_it_arrives() {
-        var at = Instant.now();
+        var at = TestClock.now();
         count(12, at.minusSeconds(40));
         sell("r-1", 1, at.minusSeconds(30));
         count(10, at);
@@ -140,8 +140,8 @@ class StockUpdateIT {
     @Test
     void a_bottle_that_a_paid_order_lacked_is_not_taken_again_by_a_count() {
         var order = paid(1);
-        var at = Instant.now();
-        sell("r-1", 10, Instant.now());
+        var at = TestClock.now();
+        sell("r-1", 10, TestClock.now());
         count(10, at);
         takeBack(order, true);
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
@@ -191,7 +191,7 @@ class StockUpdateIT {
 
     @Test
     void the_shelves_of_a_count_are_added_up_unless_one_cannot_be_read() {
-        var query = "kind=COUNT&at=" + Instant.now();
+        var query = "kind=COUNT&at=" + TestClock.now();
 
         assertThat(outcomes(upload(query, "SKU,Count\n@,4\n@,"))).isEqualTo("INVALID INVALID");
         upload(query, "SKU,Count\n@,4\n@,3.00");
@@ -283,7 +283,7 @@ class StockUpdateIT {
     }
 
     private void collect(OrderId order) {
-        orders.send(new OrderCollected(order, 6, customer, Instant.now()));
+        orders.send(new OrderCollected(order, 6, customer, TestClock.now()));
         await().until(() -> !openOrders.all(wine).contains(order));
     }
 

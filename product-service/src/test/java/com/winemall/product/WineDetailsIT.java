@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 /// The photos, the tasting note, the food pairings and the scores of a wine.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class WineDetailsIT {
 

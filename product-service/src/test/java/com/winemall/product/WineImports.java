@@ -3,6 +3,7 @@ package com.winemall.product;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.UUID;
@@ -52,7 +53,14 @@ final class WineImports {
         return answer("/jobs" + query, file).path("id").asString();
     }
 
+    /// Lets the timer run at once, which does the work.
     JsonNode awaitEnd(String id) {
+        TestClock.RUNNING.advance(Duration.ofSeconds(1));
+        return awaitEndOfLongWork(id);
+    }
+
+    /// Leaves the clock alone, because an advance waits at most a minute for the timer.
+    JsonNode awaitEndOfLongWork(String id) {
         return await().atMost(Duration.ofMinutes(3))
                 .until(() -> get("/jobs/" + id), job -> job.hasNonNull("endedAt"));
     }

@@ -19,9 +19,8 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.settings.SharedRead;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +36,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 /// What customers and staff see of drafts and archived wines, and what they can order.
-@ServiceTest
+@ProductServiceTest
 @Tag("slow")
 class WineStatusIT {
 
@@ -235,7 +234,7 @@ class WineStatusIT {
                                 Asked.reserveOrQueue(
                                         anOrder(),
                                         null,
-                                        Instant.now().plusSeconds(60),
+                                        TestClock.now().plusSeconds(60),
                                         new OrderLine(wine, 99))))
                 .hasFieldOrPropertyWithValue("reason", CancelReason.PRODUCT_NOT_FOUND);
     }

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.ProductServiceTest;
 import com.winemall.product.catalogue.ProductFields;
 import com.winemall.product.catalogue.Products;
 import com.winemall.product.catalogue.ProductsStored;
 import com.winemall.starter.web.Paging;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import jakarta.validation.Validator;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Searches the wines of `./mall up` as the storefront does. The transaction hides the wines of
 /// other tests, and is rolled back.
-@ServiceTest
+@ProductServiceTest
 @Transactional
 @Tag("slow")
 class SampleShopSearchIT {
@@ -65,7 +65,7 @@ class SampleShopSearchIT {
             var id = new ProductId(UUID.randomUUID());
             products.addAll(
                     Map.of(id, fields.read((ObjectNode) wine)),
-                    Instant.now(),
+                    TestClock.now(),
                     ProductsStored.Indexing.NOW);
             keys.put(id, wine.get("key").asString());
         }
@@ -141,7 +141,7 @@ class SampleShopSearchIT {
     private List<String> found(String words, int first) {
         var search = ProductSearch.of(words, true);
         return finder
-                .find(search, false, new Paging(0, first, null), Instant.now())
+                .find(search, false, new Paging(0, first, null), TestClock.now())
                 .content()
                 .stream()
                 .map(product -> keys.get(product.id()))
