@@ -2,29 +2,43 @@ package com.winemall.user;
 
 import com.winemall.test.TcpProxy;
 import java.net.URI;
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
 
-/// Puts a proxy between the service and its database, so that tests can simulate an outage. Has to
-/// run after [com.winemall.test.BackendsInitializer], which sets the database's address.
-public final class ProxiedDatabase
-        implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+/// Puts a proxy between the service and its database, so that tests can simulate an outage.
+@TestConfiguration(proxyBeanMethods = false)
+class ProxiedDatabase {
 
-    @Override
-    public void initialize(ConfigurableApplicationContext context) {
-        var url = context.getEnvironment().getRequiredProperty("spring.datasource.url");
-        var database = URI.create(url.substring("jdbc:".length()));
-        var proxy = TcpProxy.to(database);
-        var direct = new DriverManagerDataSource(url, "postgres", "postgres");
-        context.getBeanFactory()
-                .registerSingleton("databaseAccess", new Access(proxy, JdbcClient.create(direct)));
-        TestPropertyValues.of("spring.datasource.url=jdbc:" + proxy.through(database))
-                .applyTo(context);
+    private static final String JDBC = "jdbc:";
+
+    @Bean
+    TcpProxy databaseProxy(DataSourceProperties database) {
+        return TcpProxy.to(addressOf(database));
     }
 
-    /// @param direct connects to the database directly, not through the proxy
-    public record Access(TcpProxy proxy, JdbcClient direct) {}
+    @Bean
+    JdbcConnectionDetails throughProxy(DataSourceProperties database, TcpProxy proxy) {
+        return new JdbcConnectionDetails() {
+            @Override
+            public String getJdbcUrl() {
+                return JDBC + proxy.through(addressOf(database));
+            }
+
+            @Override
+            public String getUsername() {
+                return database.getUsername();
+            }
+
+            @Override
+            public String getPassword() {
+                return database.getPassword();
+            }
+        };
+    }
+
+    private static URI addressOf(DataSourceProperties database) {
+        return URI.create(database.getUrl().substring(JDBC.length()));
+    }
 }

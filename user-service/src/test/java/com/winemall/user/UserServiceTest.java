@@ -3,11 +3,12 @@ package com.winemall.user;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
+import com.winemall.user.login.FakeProviders;
+import com.winemall.user.password.CheapHashes;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -19,21 +20,19 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.TestPropertySource;
 
-/// Starts the service with the settings of the local mall, with a clock that the tests control and
-/// cheap password hashes.
+/// Starts the service with the settings of the local mall, with a clock that the tests control. All
+/// tests share it, so it has what any of them needs.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @ServiceTest
 @ActiveProfiles(LocalMall.PROFILE)
-@TestPropertySource(
-        properties = {
-            "winemall.shop.name=Test Cellar",
-            "winemall.passwords.hash-memory=64KB",
-            "winemall.passwords.hash-iterations=1",
-            // Enough for concurrent requests to meet in the database instead of waiting here.
-            "winemall.passwords.hashes-at-once-max=8"
-        })
-@Import(UserServiceTest.Beans.class)
+@TestPropertySource(properties = "winemall.shop.name=Test Cellar")
+@Import({
+    CheapHashes.class,
+    ProxiedDatabase.class,
+    FakeProviders.InSettings.class,
+    UserServiceTest.Beans.class
+})
 public @interface UserServiceTest {
 
     @TestConfiguration(proxyBeanMethods = false)
@@ -41,7 +40,7 @@ public @interface UserServiceTest {
 
         @Bean
         TestClock clock() {
-            return new TestClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+            return new TestClock(TestClock.now().truncatedTo(ChronoUnit.SECONDS));
         }
 
         @Bean

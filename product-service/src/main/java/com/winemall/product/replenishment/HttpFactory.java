@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -80,9 +81,14 @@ class HttpFactory implements Factory {
 
     /// The connection to the factory. Its circuit breaker is configured under `resilience4j`.
     ///
-    /// @param timeLimit for one call. The factory is known to take ten seconds
+    /// @param timeLimit for one call. It is a constant in the shop, and the factory is known to
+    ///   take ten seconds
     @ConfigurationProperties("winemall.replenishment.factory")
-    record FactorySettings(
-            @DefaultValue("http://127.0.0.1:8090") String url,
-            @DefaultValue("15s") Duration timeLimit) {}
+    record FactorySettings(String url, Duration timeLimit) {
+
+        @ConstructorBinding
+        FactorySettings(@DefaultValue("http://127.0.0.1:8090") String url) {
+            this(url, Duration.ofSeconds(15));
+        }
+    }
 }

@@ -14,7 +14,6 @@ import java.time.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
@@ -33,12 +32,14 @@ class SignedBodies extends RequestBodyAdviceAdapter {
                     "winemall.replenishment.deliveries.secret",
                     "whsec_dGhlc2UgZGVsaXZlcmllcyBhcmUgZm9yIHRoZSBsb2NhbCBtYWxsIG9ubHk=");
 
+    /// The largest difference between a signature's time and our clock.
+    private static final Duration TOLERANCE = Duration.ofMinutes(5);
+
     private final WebhookSignatures signatures;
 
     SignedBodies(DeliverySettings settings, Environment environment, Clock clock) {
         this.signatures =
-                new WebhookSignatures(
-                        SECRET, settings.secret(), settings.tolerance(), environment, clock);
+                new WebhookSignatures(SECRET, settings.secret(), TOLERANCE, environment, clock);
     }
 
     @Override
@@ -93,7 +94,6 @@ class SignedBodies extends RequestBodyAdviceAdapter {
     }
 
     /// @param secret key of the factory's signatures: `whsec_` and the key in base64
-    /// @param tolerance largest difference between a signature's time and our clock
     @ConfigurationProperties("winemall.replenishment.deliveries")
-    record DeliverySettings(@Nullable Secret secret, @DefaultValue("5m") Duration tolerance) {}
+    record DeliverySettings(@Nullable Secret secret) {}
 }

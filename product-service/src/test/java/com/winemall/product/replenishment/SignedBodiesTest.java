@@ -7,7 +7,6 @@ import com.winemall.product.replenishment.SignedBodies.DeliverySettings;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class SignedBodiesTest {
                 Objects.requireNonNull(yaml.getObject())
                         .getProperty("winemall.replenishment.deliveries.secret");
         return new SignedBodies(
-                new DeliverySettings(new Secret(secret), Duration.ofMinutes(5)),
+                new DeliverySettings(new Secret(secret)),
                 environment,
                 new TestClock(Instant.EPOCH));
     }

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
@@ -147,16 +147,25 @@ class PortOneAdultCheck implements AdultCheck {
         }
     }
 
-    /// Settings for PortOne's identity verification. The values without a default come from
-    /// PortOne's console. If PortOne is the agency, the service does not start without them. The
-    /// store's id and the secret default to those of the payments, see `application.yaml`.
+    /// Settings for PortOne's identity verification. The secret, the store's id and the channel's
+    /// key come from PortOne's console. If PortOne is the agency, the service does not start
+    /// without them. The store's id and the secret default to those of the payments, see
+    /// `application.yaml`.
     ///
+    /// @param url is a constant in the shop, like the time limit
     /// @param timeLimit for one call
     @ConfigurationProperties("winemall.identification.portone")
     record IdentificationSettings(
-            @DefaultValue("https://api.portone.io") String url,
-            @DefaultValue("5s") Duration timeLimit,
+            String url,
+            Duration timeLimit,
             @Nullable Secret apiSecret,
             @Nullable String storeId,
-            @Nullable String channelKey) {}
+            @Nullable String channelKey) {
+
+        @ConstructorBinding
+        IdentificationSettings(
+                @Nullable Secret apiSecret, @Nullable String storeId, @Nullable String channelKey) {
+            this("https://api.portone.io", Duration.ofSeconds(5), apiSecret, storeId, channelKey);
+        }
+    }
 }

@@ -4,7 +4,7 @@ import static com.winemall.user.password.PasswordConfiguration.HASH_BYTES;
 import static com.winemall.user.password.PasswordConfiguration.LANES;
 import static com.winemall.user.password.PasswordConfiguration.SALT_BYTES;
 
-import com.winemall.user.password.PasswordConfiguration.PasswordSettings;
+import com.winemall.user.password.PasswordConfiguration.HashingCosts;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
@@ -25,18 +25,13 @@ final class Argon2Encoder extends Argon2PasswordEncoder {
                     "\\$argon2id\\$v=19\\$m=(?<memory>\\d+),t=(?<iterations>\\d+),p=1"
                             + "\\$(?<salt>[^$]{22})\\$(?<hash>[^$]{43})");
 
-    private final PasswordSettings settings;
+    private final HashingCosts costs;
     private final SingletonSupplier<Optional<Libsodium>> library;
 
     /// @param library is called for the first hash, so that it does not slow down the start
-    Argon2Encoder(PasswordSettings settings, Supplier<Optional<Libsodium>> library) {
-        super(
-                SALT_BYTES,
-                HASH_BYTES,
-                LANES,
-                settings.hashMemoryKilobytes(),
-                settings.hashIterations());
-        this.settings = settings;
+    Argon2Encoder(HashingCosts costs, Supplier<Optional<Libsodium>> library) {
+        super(SALT_BYTES, HASH_BYTES, LANES, costs.memoryKilobytes(), costs.iterations());
+        this.costs = costs;
         this.library = SingletonSupplier.of(library);
     }
 
@@ -49,12 +44,9 @@ final class Argon2Encoder extends Argon2PasswordEncoder {
         var salt = KeyGenerators.secureRandom(SALT_BYTES).generateKey();
         var hash =
                 sodium.argon2id(
-                        Utf8.encode(password),
-                        salt,
-                        settings.hashMemoryKilobytes(),
-                        settings.hashIterations());
+                        Utf8.encode(password), salt, costs.memoryKilobytes(), costs.iterations());
         var base64 = Base64.getEncoder().withoutPadding();
-        return format(settings, base64.encodeToString(salt), base64.encodeToString(hash));
+        return format(costs, base64.encodeToString(salt), base64.encodeToString(hash));
     }
 
     /// libsodium's own comparison is not used, because it reports a lack of memory as a wrong
@@ -77,13 +69,8 @@ final class Argon2Encoder extends Argon2PasswordEncoder {
     }
 
     /// The salt and the hash are in Base64 without padding.
-    static String format(PasswordSettings settings, String salt, String hash) {
+    static String format(HashingCosts costs, String salt, String hash) {
         return "$argon2id$v=19$m=%s,t=%s,p=%s$%s$%s"
-                .formatted(
-                        settings.hashMemoryKilobytes(),
-                        settings.hashIterations(),
-                        LANES,
-                        salt,
-                        hash);
+                .formatted(costs.memoryKilobytes(), costs.iterations(), LANES, salt, hash);
     }
 }

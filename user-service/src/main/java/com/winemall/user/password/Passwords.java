@@ -3,7 +3,7 @@ package com.winemall.user.password;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.password.PasswordConfiguration.PasswordSettings;
+import com.winemall.user.password.PasswordConfiguration.HashingCosts;
 import com.winemall.user.secret.ServiceSecret;
 import java.text.Normalizer;
 import java.util.Base64;
@@ -34,18 +34,18 @@ public class Passwords implements AutoCloseable {
     private final long waitMaxMillis;
     private final ExecutorService threads;
     private final String dummyHash;
-    private final PasswordSettings settings;
+    private final HashingCosts costs;
     private final ServiceSecret secret;
 
-    Passwords(PasswordEncoder encoder, PasswordSettings settings, ServiceSecret secret) {
+    Passwords(PasswordEncoder encoder, HashingCosts costs, ServiceSecret secret) {
         this.encoder = encoder;
-        this.permits = new Semaphore(settings.hashesAtOnceMax(), true);
-        this.waitMaxMillis = settings.hashWaitMax().toMillis();
+        this.permits = new Semaphore(costs.atOnceMax(), true);
+        this.waitMaxMillis = costs.waitMax().toMillis();
         this.threads =
                 Executors.newFixedThreadPool(
-                        settings.hashesAtOnceMax(),
+                        costs.atOnceMax(),
                         Thread.ofPlatform().daemon().name("password-", 0).factory());
-        this.settings = settings;
+        this.costs = costs;
         this.dummyHash = unmatched(randomBytes(PasswordConfiguration.SALT_BYTES));
         this.secret = secret;
     }
@@ -133,7 +133,7 @@ public class Passwords implements AutoCloseable {
     /// Random bytes in the format of an Argon2 hash with the same costs. Hashing a password instead
     /// would slow down each start.
     private String unmatched(String salt) {
-        return Argon2Encoder.format(settings, salt, randomBytes(PasswordConfiguration.HASH_BYTES));
+        return Argon2Encoder.format(costs, salt, randomBytes(PasswordConfiguration.HASH_BYTES));
     }
 
     private static String randomBytes(int count) {

@@ -15,13 +15,12 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
-import com.winemall.test.BackendsInitializer;
 import com.winemall.test.BadRecords;
+import com.winemall.test.TcpProxy;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import com.winemall.user.Api;
 import com.winemall.user.Api.Account;
-import com.winemall.user.ProxiedDatabase;
-import com.winemall.user.ProxiedDatabase.Access;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,26 +33,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.ContextConfiguration;
-import org.springframework.test.context.TestPropertySource;
 import tools.jackson.databind.JsonNode;
 
-// Closes the context before its backends stop. No other test uses the proxy.
-@DirtiesContext
 @UserServiceTest
-@ContextConfiguration(initializers = {BackendsInitializer.class, ProxiedDatabase.class})
-// Consumers of a group of its own: services of other tests have other members.
-@TestPropertySource(properties = "spring.application.name=vip-service")
 @Tag("slow")
 class VipIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Api api;
-    private final Access database;
+    private final TcpProxy database;
+    private final JdbcClient jdbc;
     private final MeterRegistry meters;
     private final Environment service;
     private final TestTopic<OrderEvent> orders = TestTopic.open(Topics.ORDER_EVENTS);
@@ -61,9 +55,10 @@ class VipIT {
             TestTopic.openDeadLetters(Topics.ORDER_EVENTS, "vip");
     private final UserEvents events;
 
-    VipIT(Api api, Access database, JdbcClient jdbc, MeterRegistry meters, Environment service) {
+    VipIT(Api api, TcpProxy database, JdbcClient jdbc, MeterRegistry meters, Environment service) {
         this.api = api;
         this.database = database;
+        this.jdbc = jdbc;
         this.meters = meters;
         this.service = service;
         this.events = new UserEvents(jdbc);
@@ -93,6 +88,27 @@ class VipIT {
         assertThat(event).hasSize(1);
         assertThat(event.getFirst().orderId()).isEqualTo(order.orderId());
         assertThat(event.getFirst().version()).isEqualTo(versionOf(member));
+    }
+
+    @Test
+    void the_audit_expects_the_mail_to_a_vip_for_thirty_days_of_the_services_clock(
+            @Autowired TestClock clock) {
+        clock.advance(Duration.ofDays(40));
+        var member = api.aMember();
+        var order = paid(member, 100);
+        var facts = "/audit/members?ids=" + member.id();
+
+        orders.send(order);
+        awaitHandled(order);
+
+        assertThat(audited("/audit/changes?since=" + clock.instant())).contains(member.id());
+        assertThat(audited(facts)).contains("BECAME_VIP");
+        clock.advance(Duration.ofDays(30));
+        assertThat(audited(facts)).contains(member.id()).doesNotContain("BECAME_VIP");
+    }
+
+    private String audited(String path) {
+        return api.get(path, Api.bearer(api.administratorToken())).body();
     }
 
     @Test
@@ -278,15 +294,18 @@ class VipIT {
         awaitHandled(small.getLast());
         long before = polls.count();
 
-        database.proxy().shut();
+        database.shut();
         try {
             members.forEach(member -> orders.send(paid(member, 100)));
             await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
         } finally {
-            database.proxy().open();
+            database.open();
         }
 
-        await().atMost(TIMEOUT).until(() -> countVips(members) == members.size());
+        // The test shares the connections that the outage has broken.
+        await().atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(DataAccessException.class)
+                .until(() -> countVips(members) == members.size());
         assertThat(members)
                 .allSatisfy(member -> {
                     assertThat(vipEvents(member)).hasSize(1);
@@ -299,9 +318,9 @@ class VipIT {
     void a_request_for_a_member_during_a_database_outage_is_asked_to_come_again() {
         var member = api.aMember();
 
-        database.proxy().shut();
+        database.shut();
         var answer = api.get("/api/users/me", member.bearer());
-        database.proxy().open();
+        database.open();
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.header("Retry-After")).isEqualTo("2");
@@ -312,14 +331,18 @@ class VipIT {
     @Test
     void redriven_orders_make_their_customers_vip() {
         var members = Stream.generate(api::aMember).limit(3).toList();
-        database.direct().sql("alter table member rename to member_of_another_version").update();
-        members.forEach(member -> orders.send(paid(member, 100)));
-        deadLetters.await(3, letter -> letter instanceof OrderPaid);
-        database.direct().sql("alter table member_of_another_version rename to member").update();
+        var sent = members.stream().map(member -> paid(member, 100)).toList();
+        jdbc.sql("alter table member rename to member_of_another_version").update();
+        try {
+            sent.forEach(orders::send);
+            deadLetters.await(3, letter -> letter instanceof OrderPaid);
+        } finally {
+            jdbc.sql("alter table member_of_another_version rename to member").update();
+        }
         var admin = Api.bearer(api.administratorToken());
         var letters =
                 await().atMost(TIMEOUT)
-                        .until(() -> waitingLetters(admin), found -> found.size() == 3);
+                        .until(() -> waitingLetters(sent, admin), found -> found.size() == 3);
 
         for (var letter : letters) {
             var path = "/dead-letters/" + letter.required("id").asString() + "/redrive";
@@ -333,7 +356,7 @@ class VipIT {
                     assertThat(gradeOf(member)).isEqualTo("VIP");
                     assertThat(vipEvents(member)).hasSize(1);
                 });
-        assertThat(waitingLetters(admin)).isEmpty();
+        assertThat(waitingLetters(sent, admin)).isEmpty();
     }
 
     @Test
@@ -353,29 +376,26 @@ class VipIT {
                     Topics.ORDER_EVENTS.name(),
                     paid(member, 100),
                     () ->
-                            database.direct()
-                                    .sql(
+                            jdbc.sql(
                                             """
                                             alter table member add constraint a_fault
                                             check (grade <> 'VIP' or id <> '%s') not valid
                                             """
                                                     .formatted(member.id()))
                                     .update(),
-                    () ->
-                            database.direct()
-                                    .sql("alter table member drop constraint a_fault")
-                                    .update());
+                    () -> jdbc.sql("alter table member drop constraint a_fault").update());
         }
 
         assertThat(gradeOf(member)).isEqualTo("VIP");
     }
 
-    private List<JsonNode> waitingLetters(String... admin) {
-        return api.get("/dead-letters?topic=order.events&status=WAITING", admin)
+    private List<JsonNode> waitingLetters(List<OrderPaid> sent, String... admin) {
+        var keys = sent.stream().map(OrderPaid::key).toList();
+        return api.get("/dead-letters?topic=order.events&status=WAITING&size=100", admin)
                 .json()
                 .required("content")
                 .valueStream()
-                .filter(letter -> letter.path("type").asString("").equals("OrderPaid"))
+                .filter(letter -> keys.contains(letter.path("key").asString("")))
                 .toList();
     }
 
@@ -405,16 +425,14 @@ class VipIT {
     }
 
     private long countVips(List<Account> members) {
-        return database.direct()
-                .sql("select count(*) from member where grade = 'VIP' and id::text = any(:ids)")
+        return jdbc.sql("select count(*) from member where grade = 'VIP' and id::text = any(:ids)")
                 .param("ids", members.stream().map(Account::id).toArray(String[]::new))
                 .query(Long.class)
                 .single();
     }
 
     private long versionOf(Account member) {
-        return database.direct()
-                .sql("select version from member where id::text = :id")
+        return jdbc.sql("select version from member where id::text = :id")
                 .param("id", member.id())
                 .query(Long.class)
                 .single();

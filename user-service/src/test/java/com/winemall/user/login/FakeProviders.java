@@ -27,12 +27,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.test.context.DynamicPropertyRegistrar;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Kakao and Naver as their guides for developers describe them: the client's secret in the form,
 /// PKCE, and a code that counts once. Under `/naver` the token request needs the state, the ID
 /// token has no nonce, and the profile has a form of its own. Any other path is like Kakao.
-final class FakeProviders implements AutoCloseable {
+public final class FakeProviders implements AutoCloseable {
 
     static final String CLIENT_ID = "shop";
     static final String CLIENT_SECRET = "the-shops-secret";
@@ -262,4 +265,29 @@ final class FakeProviders implements AutoCloseable {
     }
 
     private record Grant(Map<String, String> request, Person person) {}
+
+    /// Starts the providers, and enters them into the settings of the service under test.
+    @TestConfiguration(proxyBeanMethods = false)
+    public static class InSettings {
+
+        @Bean
+        FakeProviders fakeProviders() {
+            return new FakeProviders();
+        }
+
+        @Bean
+        DynamicPropertyRegistrar providerSettings(FakeProviders providers) {
+            return settings -> {
+                for (var id : List.of("kakao", "naver", "other", "impostor", "down")) {
+                    var prefix = "winemall.login.providers." + id;
+                    settings.add(prefix + ".admin-key", () -> ADMIN_KEY);
+                    settings.add(prefix + ".client-id", () -> CLIENT_ID);
+                    settings.add(prefix + ".client-secret", () -> CLIENT_SECRET);
+                    settings.add(
+                            prefix + ".issuer",
+                            () -> id.equals("down") ? "http://127.0.0.1:1" : providers.issuer(id));
+                }
+            };
+        }
+    }
 }

@@ -16,28 +16,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 /// The rules of a login at a provider. [KeycloakIT] has a real one.
 @UserServiceTest
-@DirtiesContext
 @Tag("slow")
 class ProviderLoginIT {
 
     private static final String FAILED = "401 PROVIDER_LOGIN_FAILED";
     private static final String LINKS = "/api/users/me/providers";
-    private static final FakeProviders PROVIDERS = new FakeProviders();
 
     private final Api api;
+    private final FakeProviders providers;
     private final TestClock clock;
     private final JdbcClient jdbc;
     private final String email = anAddress();
@@ -45,35 +40,18 @@ class ProviderLoginIT {
     private final Browser browser;
     private final UserEvents events;
 
-    ProviderLoginIT(Api api, TestClock clock, JdbcClient jdbc) {
+    ProviderLoginIT(Api api, FakeProviders providers, TestClock clock, JdbcClient jdbc) {
         this.api = api;
+        this.providers = providers;
         this.clock = clock;
         this.jdbc = jdbc;
         this.browser = new Browser(api);
         this.events = new UserEvents(jdbc);
     }
 
-    @DynamicPropertySource
-    static void providers(DynamicPropertyRegistry settings) {
-        for (var id : List.of("kakao", "naver", "other", "impostor", "down")) {
-            var prefix = "winemall.login.providers." + id;
-            settings.add(prefix + ".admin-key", () -> FakeProviders.ADMIN_KEY);
-            settings.add(prefix + ".client-id", () -> FakeProviders.CLIENT_ID);
-            settings.add(prefix + ".client-secret", () -> FakeProviders.CLIENT_SECRET);
-            settings.add(
-                    prefix + ".issuer",
-                    () -> id.equals("down") ? "http://127.0.0.1:1" : PROVIDERS.issuer(id));
-        }
-    }
-
     @AfterEach
     void close() {
         events.close();
-    }
-
-    @AfterAll
-    static void stop() {
-        PROVIDERS.close();
     }
 
     @Test
@@ -274,7 +252,7 @@ class ProviderLoginIT {
 
         api.leave(member);
 
-        await().until(() -> PROVIDERS.unlinked.contains(person.subject));
+        await().until(() -> providers.unlinked.contains(person.subject));
         await().until(() -> !subjectsIn("provider_unlink").contains(person.subject));
         assertThat(subjectsIn("provider_link")).doesNotContain(person.subject);
     }
@@ -282,15 +260,15 @@ class ProviderLoginIT {
     @Test
     void a_provider_that_fails_to_end_a_link_is_asked_again() {
         linkedMember();
-        PROVIDERS.failing.add(person.subject);
+        providers.failing.add(person.subject);
 
         assertThat(unlink(PASSWORD)).isEqualTo("204");
-        await().until(() -> !PROVIDERS.failing.contains(person.subject));
-        assertThat(PROVIDERS.unlinked).doesNotContain(person.subject);
+        await().until(() -> !providers.failing.contains(person.subject));
+        assertThat(providers.unlinked).doesNotContain(person.subject);
 
         await().until(() -> {
             clock.advance(Duration.ofSeconds(10));
-            return PROVIDERS.unlinked.contains(person.subject);
+            return providers.unlinked.contains(person.subject);
         });
     }
 
@@ -301,7 +279,7 @@ class ProviderLoginIT {
     @ParameterizedTest
     @ValueSource(strings = {"kakao", "naver"})
     void a_code_counts_only_in_the_browser_that_began_its_login(String provider) {
-        var stolen = PROVIDERS.logIn(new Browser(api).begin(provider), person);
+        var stolen = providers.logIn(new Browser(api).begin(provider), person);
 
         assertThat(browser.comeBack(provider, stolen).outcome()).isEqualTo(FAILED);
         var state = Browser.query(browser.begin(provider)).get("state");
@@ -311,7 +289,7 @@ class ProviderLoginIT {
 
     @Test
     void a_wrong_state_ends_the_login() {
-        var back = PROVIDERS.logIn(browser.begin("kakao"), person);
+        var back = providers.logIn(browser.begin("kakao"), person);
         var forged = Map.of("code", back.get("code"), "state", "another");
 
         assertThat(browser.comeBack("kakao", forged).outcome()).isEqualTo(FAILED);
@@ -320,7 +298,7 @@ class ProviderLoginIT {
 
     @Test
     void a_code_is_not_shown_to_another_provider() {
-        var back = PROVIDERS.logIn(browser.begin("kakao"), person);
+        var back = providers.logIn(browser.begin("kakao"), person);
 
         assertThat(browser.comeBack("other", back).outcome()).isEqualTo(FAILED);
     }
@@ -331,7 +309,7 @@ class ProviderLoginIT {
         switch (fault) {
             case "signature" -> person.key = FakeProviders.newKey();
             case "exp" -> person.idToken.putAll(Map.of("iat", 1_000L, "exp", 2_000L));
-            default -> person.idToken.put(fault, PROVIDERS.issuer("other"));
+            default -> person.idToken.put(fault, providers.issuer("other"));
         }
 
         assertThat(arrive(browser, "kakao").outcome()).isEqualTo(FAILED);
@@ -410,7 +388,7 @@ class ProviderLoginIT {
     }
 
     private Answer arrive(Browser in, String provider) {
-        return in.comeBack(provider, PROVIDERS.logIn(in.begin(provider), person));
+        return in.comeBack(provider, providers.logIn(in.begin(provider), person));
     }
 
     private Api.Account linkedMember() {

@@ -3,7 +3,7 @@ package com.winemall.user.password;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import com.winemall.user.password.PasswordConfiguration.PasswordSettings;
+import com.winemall.user.password.PasswordConfiguration.HashingCosts;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,11 +17,10 @@ class Argon2EncoderTest {
     private static final Libsodium SODIUM = Libsodium.load().orElseThrow();
     private static final String PASSWORD = "correct horse battery";
 
-    private final PasswordSettings settings =
-            new PasswordSettings(DataSize.ofKilobytes(64), 2, 1, Duration.ZERO);
-    private final Argon2Encoder withLibrary =
-            new Argon2Encoder(settings, () -> Optional.of(SODIUM));
-    private final Argon2Encoder inJava = new Argon2Encoder(settings, Optional::empty);
+    private final HashingCosts costs =
+            new HashingCosts(DataSize.ofKilobytes(64), 2, 1, Duration.ZERO);
+    private final Argon2Encoder withLibrary = new Argon2Encoder(costs, () -> Optional.of(SODIUM));
+    private final Argon2Encoder inJava = new Argon2Encoder(costs, Optional::empty);
 
     @ParameterizedTest
     @ValueSource(strings = {PASSWORD, "포도주를주세요정말로", "a glass of rosé 🍷"})

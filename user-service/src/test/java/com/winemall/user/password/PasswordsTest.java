@@ -7,7 +7,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.WatchedEncoder;
-import com.winemall.user.password.PasswordConfiguration.PasswordSettings;
+import com.winemall.user.password.PasswordConfiguration.HashingCosts;
 import com.winemall.user.secret.TestSecrets;
 import java.text.Normalizer;
 import java.time.Duration;
@@ -22,12 +22,12 @@ class PasswordsTest {
 
     private static final int AT_ONCE_MAX = 2;
 
-    private final PasswordSettings settings =
-            new PasswordSettings(DataSize.ofKilobytes(64), 1, AT_ONCE_MAX, Duration.ofMillis(20));
+    private final HashingCosts costs =
+            new HashingCosts(DataSize.ofKilobytes(64), 1, AT_ONCE_MAX, Duration.ofMillis(20));
     private final WatchedEncoder encoder =
-            new WatchedEncoder(new PasswordConfiguration().passwordEncoder(settings));
+            new WatchedEncoder(new PasswordConfiguration().passwordEncoder(costs));
     private final Passwords passwords =
-            new Passwords(encoder, settings, TestSecrets.of("s".repeat(32)));
+            new Passwords(encoder, costs, TestSecrets.of("s".repeat(32)));
 
     @AfterEach
     void close() {
@@ -151,7 +151,7 @@ class PasswordsTest {
 
     @Test
     void a_fingerprint_is_the_same_for_the_same_password_under_the_same_secret() {
-        var elsewhere = new Passwords(encoder, settings, TestSecrets.of("t".repeat(32)));
+        var elsewhere = new Passwords(encoder, costs, TestSecrets.of("t".repeat(32)));
         var fingerprint = passwords.fingerprint(new Secret("correct horse battery"));
 
         assertThat(passwords.fingerprint(new Secret("correct horse battery")))
