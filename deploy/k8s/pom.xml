@@ -13,6 +13,8 @@
   <description>The checks of the Helm chart; there is nothing to run in it</description>
 
   <properties>
+    <!-- This module has tests only. -->
+    <maven.install.skip>true</maven.install.skip>
     <strimzi.version>1.2.0</strimzi.version>
   </properties>
 

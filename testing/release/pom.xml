@@ -12,6 +12,11 @@
   <name>release</name>
   <description>The checks of a release: its version, its compatibility with earlier ones, its licences and its promises</description>
 
+  <properties>
+    <!-- This module has tests only. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <!-- These two are only for the order of the build: LicencesIT reads the jars of all images. -->
     <dependency>

@@ -13,6 +13,8 @@
   <description>Runs the rules of sagas, orders, stock and coupons together, in simulated time and with failures</description>
 
   <properties>
+    <!-- This module has tests only. -->
+    <maven.install.skip>true</maven.install.skip>
     <winemall.mutations.seeds>10</winemall.mutations.seeds>
   </properties>
 

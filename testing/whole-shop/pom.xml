@@ -13,6 +13,8 @@
   <description>Tests all services together, as the local mall and as compose run them</description>
 
   <properties>
+    <!-- This module has tests only. -->
+    <maven.install.skip>true</maven.install.skip>
     <!-- For the mall's own processes: each is killed before a second compiler pays off. -->
     <mall.compiler.level>1</mall.compiler.level>
   </properties>
