@@ -109,6 +109,7 @@
 
     <!-- plugins -->
     <cyclonedx-maven-plugin.version>2.9.1</cyclonedx-maven-plugin.version>
+    <frgaal.version>25.0.0</frgaal.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
@@ -124,6 +125,7 @@
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+    <surefire-tree-reporter.version>1.5.1</surefire-tree-reporter.version>
 
     <winemall.classes>classes</winemall.classes>
     <!-- See the profile "bill-of-materials". -->
@@ -131,7 +133,10 @@
     <!-- "containers" (by -Pcontainers) runs the same tests on Testcontainers -->
     <winemall.test.backends>embedded</winemall.test.backends>
     <!-- Most of a test JVM's life is its start: it neither optimises nor verifies classes, and new ones and their code cause no full collection. -->
-    <winemall.test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</winemall.test.jvm>
+    <winemall.test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow ${winemall.test.pages}</winemall.test.jvm>
+    <winemall.test.pages/>
+    <!-- The journeys of testing/shop are the only integration tests of a plain "mvn verify". -->
+    <skipITs>true</skipITs>
     <!-- The tags of the tests that run; see the profiles "slow" and "nightly". -->
     <groups>(!slow | smoke) &amp; !nightly &amp; !by-name</groups>
     <!-- Modules are built in parallel: what their tests log is in target/*-reports. -->
@@ -610,6 +615,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire-plugin.version}</version>
         <configuration>
+          <!-- Only failures and the sum of a module are printed. -->
+          <statelessTestsetInfoReporter>
+            <disable>true</disable>
+          </statelessTestsetInfoReporter>
           <argLine>${winemall.test.jvm}</argLine>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <includes>
@@ -623,6 +632,10 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${maven-failsafe-plugin.version}</version>
         <configuration>
+          <!-- Only failures and the sum of a module are printed. -->
+          <statelessTestsetInfoReporter>
+            <disable>true</disable>
+          </statelessTestsetInfoReporter>
           <argLine>${winemall.test.jvm}</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <!-- Spring behaves in another way if it finds Kotlin, which is not shipped. -->
@@ -696,13 +709,15 @@
       <id>containers</id>
       <properties>
         <winemall.test.backends>containers</winemall.test.backends>
+        <skipITs>false</skipITs>
       </properties>
     </profile>
     <profile>
-      <!-- For .ci/run: the tests of "mvn verify" and the slow ones, in one run, so that each service starts only once. -->
+      <!-- For .ci/run: adds the integration tests of each module, and the other tests that have the tag "slow". -->
       <id>slow</id>
       <properties>
         <groups>!nightly &amp; !by-name</groups>
+        <skipITs>false</skipITs>
       </properties>
     </profile>
     <profile>
@@ -710,6 +725,7 @@
       <id>nightly</id>
       <properties>
         <groups>nightly</groups>
+        <skipITs>false</skipITs>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
@@ -724,6 +740,7 @@
       <properties>
         <it.test>${it}</it.test>
         <groups>any() | none()</groups>
+        <skipITs>false</skipITs>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
@@ -737,6 +754,63 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- A Maven on JDK 17 would start the toolchain's javac fifty times, which takes a quarter of the whole build.
+           frgaal is the same javac 25, ported to older JDKs, so it runs inside Maven (ADR 94). -->
+      <id>older-maven</id>
+      <activation>
+        <jdk>[17,21)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerId>frgaal</compilerId>
+              <!-- frgaal ignores this list, so the processor is a dependency below, and an argument names its jar. -->
+              <annotationProcessorPaths combine.self="override"/>
+              <!-- It would warn that the processor runs on an older JDK. Warnings fail the build where "more-checks" applies. -->
+              <showWarnings>false</showWarnings>
+              <compilerArgs combine.self="override">
+                <arg>-processorpath</arg>
+                <arg>${settings.localRepository}/org/springframework/boot/spring-boot-configuration-processor/${spring-boot.version}/spring-boot-configuration-processor-${spring-boot.version}.jar</arg>
+              </compilerArgs>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>org.frgaal</groupId>
+                <artifactId>compiler-maven-plugin</artifactId>
+                <version>${frgaal.version}</version>
+                <exclusions>
+                  <exclusion>
+                    <groupId>org.codehaus.plexus</groupId>
+                    <artifactId>*</artifactId>
+                  </exclusion>
+                </exclusions>
+              </dependency>
+              <dependency>
+                <groupId>org.springframework.boot</groupId>
+                <artifactId>spring-boot-configuration-processor</artifactId>
+                <version>${spring-boot.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Only Linux has this option. It saves a test JVM many page faults. -->
+      <id>huge-pages</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <winemall.test.pages>-XX:+UseTransparentHugePages</winemall.test.pages>
+      </properties>
     </profile>
     <profile>
       <!-- google-java-format does not run in a Maven on JDK 17, and Error Prone would start anew for each module. It leaves the tests out, because that saves minutes. -->

@@ -12,6 +12,12 @@
   <name>shop-tests</name>
   <description>Uses the real shop through its API and in a browser: the seven services in one JVM, with a clock that the tests advance</description>
 
+  <properties>
+    <skipITs>false</skipITs>
+    <!-- This module has tests only, so only the jar with some of them is installed. -->
+    <allowIncompleteProjects>true</allowIncompleteProjects>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.winemall</groupId>
@@ -50,7 +56,7 @@
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
-            <phase>pre-integration-test</phase>
+            <phase>prepare-package</phase>
             <configuration>
               <classifier>exec</classifier>
               <type>jar</type>
@@ -60,6 +66,25 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <!-- Prints the name of each journey, so that the output of "mvn verify" says what was shown. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <reportFormat>plain</reportFormat>
+          <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5StatelessTestsetInfoTreeReporter">
+            <disable>false</disable>
+            <usePhrasedClassNameInTestCaseSummary>true</usePhrasedClassNameInTestCaseSummary>
+          </statelessTestsetInfoReporter>
+        </configuration>
+        <dependencies>
+          <dependency>
+            <groupId>me.fabriciorby</groupId>
+            <artifactId>maven-surefire-junit5-tree-reporter</artifactId>
+            <version>${surefire-tree-reporter.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
