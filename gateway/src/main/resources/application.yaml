@@ -13,7 +13,7 @@ spring:
   data.redis:
     host: 127.0.0.1
     port: 16379
-    # These are for connecting and for the probe. A request waits only for winemall.limits.timeout.
+    # These are for connecting and for the probe. A request waits only for the BucketsTimeout.
     connect-timeout: 1s
     timeout: 2s
   jackson.default-property-inclusion: non_null
@@ -122,23 +122,6 @@ winemall:
     coupon-service.address: http://127.0.0.1:8084
     order-orchestrator.address: http://127.0.0.1:8085
     notification-service.address: http://127.0.0.1:8086
-  # How long a service may take to respond, see TimeoutProfile.
-  timeouts:
-    ordinary: 5s
-    credentials: 10s
-    hashing: 10s
-    checkout: 15s
-    payment: 15s
-    webhook: 15s
-    entry: 15s
-    renewal: 15s
-    waiting: 5s
-    operations: 15s
-    audit: 55s
-    export: 10m
-    logs: 10m
-    documents: 15s
-    live: 5s
   # How many requests a service gets at a time. The others wait for their turn, see RequestQueues.
   requests-at-once-max:
     ordinary: 32

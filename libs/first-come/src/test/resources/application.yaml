@@ -3,7 +3,4 @@ spring.flyway.locations: [classpath:db/starter, classpath:db/first-come, classpa
 winemall:
   database: test
   first-come:
-    reconcile-interval: 100ms
-    takeover-delay: 1s
-    audit-interval: 1s
     receipt-key: '{"kty":"EC","crv":"P-256","kid":"test","d":"L08WcBnsr-5i5H80JYnZ8eag28PoeT_ffJ0D7x19egk","x":"NYPsD3HBdHkhfoXDV5KKwlkwrfyg1ETc4Zu-INEkg30","y":"pgkY5VerZyxFyKzS60jS5WekW_qV77MaYVqChDCMsHw"}'

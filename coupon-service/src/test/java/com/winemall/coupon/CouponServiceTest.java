@@ -1,28 +1,26 @@
 package com.winemall.coupon;
 
+import com.winemall.firstcome.pool.FirstComeLimits;
+import com.winemall.test.RunningClock;
 import com.winemall.test.ServiceTest;
-import com.winemall.test.TestClock;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
 import org.springframework.test.context.TestPropertySource;
 
-/// Starts the service once for all tests, with a clock that the tests control and small campaigns.
-/// Redis uses its own clock.
+/// Starts the service once for all tests, with a clock that the tests advance.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @ServiceTest
-@Import({CouponServiceTest.StandingClock.class, Mall.class})
+@Import({RunningClock.class, CouponServiceTest.Limits.class, Mall.class})
 @TestPropertySource(
         properties = {
-            "winemall.first-come.takeover-delay=500ms",
-            "winemall.first-come.timeout=10s",
             "spring.data.redis.timeout=10s",
             "winemall.first-come.receipt-key=" + CouponServiceTest.RECEIPT_KEY
         })
@@ -37,11 +35,18 @@ public @interface CouponServiceTest {
             """;
 
     @TestConfiguration(proxyBeanMethods = false)
-    class StandingClock {
+    class Limits {
 
+        /// A busy machine gets more time for a commit, and a crashed instance is replaced sooner.
         @Bean
-        TestClock testClock() {
-            return new TestClock(Instant.now().truncatedTo(ChronoUnit.MICROS));
+        @Primary
+        FirstComeLimits limitsOfTests() {
+            var usual = FirstComeLimits.DEFAULT;
+            return new FirstComeLimits(
+                    usual.batchMax(),
+                    Duration.ofSeconds(10),
+                    usual.reconcileInterval(),
+                    Duration.ofMillis(500));
         }
     }
 }

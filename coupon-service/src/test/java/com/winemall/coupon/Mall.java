@@ -12,8 +12,6 @@ import com.winemall.coupon.claim.ClaimService;
 import com.winemall.starter.FreshIds;
 import com.winemall.test.TestClock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -65,7 +63,6 @@ public class Mall {
     }
 
     public CampaignId campaign(int coupons, String discount, long minimum, Duration openFor) {
-        catchUpWithRedis();
         var created =
                 admin().post(
                                 CAMPAIGNS,
@@ -80,15 +77,6 @@ public class Mall {
                                                 clock.instant().plus(openFor)));
         assertThat(created.status()).isEqualTo(201);
         return new CampaignId(UUID.fromString(created.text("id")));
-    }
-
-    /// Redis ends a campaign by its own clock, which runs on while the tests' clock stands still. A
-    /// short campaign would otherwise be over before its first claim.
-    private void catchUpWithRedis() {
-        var lag = Duration.between(clock.instant(), Instant.now().truncatedTo(ChronoUnit.MICROS));
-        if (lag.isPositive()) {
-            clock.advance(lag);
-        }
     }
 
     public Api.Answer claim(CampaignId campaign, CustomerId customer) {

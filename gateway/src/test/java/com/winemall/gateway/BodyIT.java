@@ -2,6 +2,7 @@ package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,7 +10,6 @@ import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -181,7 +181,7 @@ class BodyIT {
 
     private Client.Response postFile(String role) {
         var client = Client.of(port);
-        var token = Tokens.until(Instant.now().plusSeconds(3_600), Client.newCustomer(), role);
+        var token = Tokens.until(TestClock.now().plusSeconds(3_600), Client.newCustomer(), role);
         return client.send(
                 client.to("/api/shipments/imports")
                         .header("Authorization", "Bearer " + token)

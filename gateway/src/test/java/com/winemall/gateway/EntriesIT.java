@@ -1,5 +1,6 @@
 package com.winemall.gateway;
 
+import static com.winemall.gateway.routing.TimeoutProfile.ENTRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,17 +17,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.TestPropertySource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import tools.jackson.databind.JsonNode;
 
 @GatewayTest
-@TestPropertySource(properties = "winemall.timeouts.entry=3s")
-@DirtiesContext
 class EntriesIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -266,10 +264,14 @@ class EntriesIT {
     }
 
     @Test
-    void entries_get_503_if_order_service_does_not_respond_and_later_ones_go_on() {
-        reply(_ -> batches.size() == 1 ? Mono.never() : Mono.just(ADMITTED));
+    void entries_get_503_if_order_service_does_not_respond_and_later_ones_go_on(
+            @Autowired ShortTimeouts timeouts) {
+        reply(entry ->
+                entry.path("key").asString("").equals("lost") ? Mono.never() : Mono.just(ADMITTED));
 
-        assertThat(enter("{}").code()).isEqualTo("SERVICE_UNAVAILABLE");
+        var unanswered = timeouts.during(ENTRY, () -> enter("{}", "Idempotency-Key", "lost"));
+
+        assertThat(unanswered.code()).isEqualTo("SERVICE_UNAVAILABLE");
         assertThat(enter("{}").status()).isEqualTo(201);
     }
 

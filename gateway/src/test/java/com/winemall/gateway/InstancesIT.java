@@ -1,5 +1,6 @@
 package com.winemall.gateway;
 
+import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// Services with two instances.
@@ -90,8 +92,11 @@ class InstancesIT {
     }
 
     @Test
-    void an_instance_that_hangs_is_skipped() {
-        IntSupplier status = () -> get(FakeService.HANG, SECOND.name()).status();
+    void an_instance_that_hangs_is_skipped(@Autowired ShortTimeouts timeouts) {
+        IntSupplier status =
+                () ->
+                        timeouts.during(ORDINARY, () -> get(FakeService.HANG, SECOND.name()))
+                                .status();
         await().until(() -> status.getAsInt() == 503);
 
         // The instances take turns, so one of these two requests is meant for the one that hangs.

@@ -1,11 +1,16 @@
 package com.winemall.gateway;
 
+import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
+import static com.winemall.gateway.routing.TimeoutProfile.PAYMENT;
+import static com.winemall.gateway.routing.TimeoutProfile.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.gateway.routing.TimeoutProfile;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,10 +23,12 @@ class OutageIT {
 
     private final int port;
     private final CircuitBreakerRegistry breakers;
+    private final ShortTimeouts timeouts;
 
-    OutageIT(@LocalServerPort int port, CircuitBreakerRegistry breakers) {
+    OutageIT(@LocalServerPort int port, CircuitBreakerRegistry breakers, ShortTimeouts timeouts) {
         this.port = port;
         this.breakers = breakers;
+        this.timeouts = timeouts;
     }
 
     @AfterEach
@@ -58,7 +65,7 @@ class OutageIT {
     void a_service_that_hangs_opens_its_circuit_breaker_which_closes_again() {
         var breaker = breaker("notification-service", FakeBackends.NOTIFICATIONS);
 
-        hangUntilRefused("/api/notifications");
+        hangUntilRefused(ORDINARY, "/api/notifications");
 
         assertThat(breaker.getMetrics().getNumberOfNotPermittedCalls()).isPositive();
         await().atMost(Duration.ofSeconds(10)).until(() -> status("/api/notifications") == 200);
@@ -66,7 +73,12 @@ class OutageIT {
 
     @Test
     void an_incomplete_response_becomes_503() {
-        var answer = Client.of(port).getAsCustomer("/api/coupons", FakeService.STUCK, "yes");
+        var answer =
+                timeouts.during(
+                        ORDINARY,
+                        () ->
+                                Client.of(port)
+                                        .getAsCustomer("/api/coupons", FakeService.STUCK, "yes"));
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.code()).isEqualTo("SERVICE_UNAVAILABLE");
@@ -75,7 +87,7 @@ class OutageIT {
 
     @Test
     void payments_that_hang_do_not_affect_orders_checkouts_or_webhooks() {
-        hangUntilRefused("/api/orders/1/payment");
+        hangUntilRefused(PAYMENT, "/api/orders/1/payment");
 
         assertThat(status("/api/orders/1")).isEqualTo(200);
         assertThat(status("/api/orders/1/payment-sessions")).isEqualTo(200);
@@ -100,22 +112,22 @@ class OutageIT {
 
     @Test
     void the_list_of_lots_may_take_longer_than_other_requests() {
-        var list = Client.of(port).getAsCustomer("/api/events/1/lots", FakeService.DELAY, "1300");
+        var list =
+                timeouts.during(
+                        ORDINARY,
+                        () ->
+                                Client.of(port)
+                                        .getAsCustomer(
+                                                "/api/events/1/lots", FakeService.DELAY, "600"));
 
         assertThat(list.status()).isEqualTo(200);
     }
 
     @Test
     void a_request_that_prefers_to_wait_has_a_longer_timeout() {
-        var client = Client.of(port);
-        var slow = "1800";
-
-        var withPreference =
-                client.getAsCustomer(
-                        "/api/orders", "Prefer", "respond-async, wait=2", FakeService.DELAY, slow);
-        var withoutPreference = client.getAsCustomer("/api/orders", FakeService.DELAY, slow);
-        var withZeroSeconds =
-                client.getAsCustomer("/api/orders", "Prefer", "wait=0", FakeService.DELAY, slow);
+        var withPreference = slowOrders("Prefer", "respond-async, wait=2");
+        var withoutPreference = slowOrders("Accept", "*/*");
+        var withZeroSeconds = slowOrders("Prefer", "wait=0");
 
         assertThat(withPreference.status()).isEqualTo(200);
         assertThat(withPreference.received("Prefer")).isEqualTo("respond-async, wait=2");
@@ -158,16 +170,32 @@ class OutageIT {
         assertThat(Client.of(port).post("/api/auth/login").status()).isEqualTo(503);
     }
 
+    /// Sends a request that takes longer than the timeouts of both profiles that it may have.
+    private Client.Response slowOrders(String header, String value) {
+        Supplier<Client.Response> request =
+                () ->
+                        Client.of(port)
+                                .getAsCustomer(
+                                        "/api/orders", header, value, FakeService.DELAY, "1000");
+        return timeouts.during(ORDINARY, () -> timeouts.during(WAITING, request));
+    }
+
     private CircuitBreaker breaker(String service, FakeService instance) {
         return breakers.circuitBreaker(service + "/ORDINARY@" + instance.address().getAuthority());
     }
 
     /// Lets requests time out until the gateway also refuses one that the service would answer. A
     /// fixed number of requests would not do, because a breaker stays open for only half a second.
-    private void hangUntilRefused(String path) {
+    private void hangUntilRefused(TimeoutProfile profile, String path) {
         await().atMost(Duration.ofSeconds(40))
                 .untilAsserted(() -> {
-                    var hanging = Client.of(port).getAsCustomer(path, FakeService.DELAY, "60000");
+                    var hanging =
+                            timeouts.during(
+                                    profile,
+                                    () ->
+                                            Client.of(port)
+                                                    .getAsCustomer(
+                                                            path, FakeService.DELAY, "60000"));
                     assertThat(hanging.status()).isEqualTo(503);
                     assertThat(status(path)).isEqualTo(503);
                 });

@@ -1,10 +1,14 @@
 package com.winemall.gateway;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -174,12 +178,15 @@ class RateLimitIT {
     /// Without Redis the handshake is answered at once, before the web server has read the
     /// request's end.
     @Test
-    void a_websocket_that_was_opened_without_redis_outlives_the_request_timeout() {
+    void a_websocket_that_was_opened_without_redis_outlives_the_request_timeout()
+            throws IOException {
         FakeBackends.REDIS.cut();
         await().until(() -> !limitsWork());
 
         try (var page = OpenPage.ofVisitor(port, "/api/live")) {
-            await().during(Duration.ofSeconds(11)).atMost(OpenPage.TIMEOUT).until(page::isOpen);
+            awaitTimeoutOfLaterRequest();
+
+            assertThat(page.watching().isOpen()).isTrue();
         }
     }
 
@@ -198,6 +205,20 @@ class RateLimitIT {
 
         assertThat(statuses.subList(0, ADDRESS_BURST)).containsOnly(200);
         assertThat(withoutWaiting).hasValueGreaterThan(25);
+    }
+
+    /// Announces a body without sending it, and waits until the web server closes the connection.
+    private void awaitTimeoutOfLaterRequest() throws IOException {
+        var head =
+                "POST /api/auth/login HTTP/1.1\r\nHost: shop\r\nX-Forwarded-For: %s\r\nContent-Length: 2\r\n\r\n"
+                        .formatted(Client.freshAddress());
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write(head.getBytes(US_ASCII));
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString()
+                    .doesNotStartWith("HTTP/1.1 200");
+        }
     }
 
     private List<Integer> statusesOf(Client client, int calls) {

@@ -8,13 +8,13 @@ import com.winemall.gateway.routing.LoadBalancer;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +146,8 @@ class SharesIT {
     @Test
     void a_long_token_or_a_long_header_is_not_passed_on() {
         var customer = Client.newCustomer();
-        var token = Tokens.with(Instant.now().plusSeconds(60), customer, "name", "x".repeat(4_000));
+        var token =
+                Tokens.with(TestClock.now().plusSeconds(60), customer, "name", "x".repeat(4_000));
 
         assertThat(OpenPage.status(() -> OpenPage.ofMember(port, token))).isEqualTo(401);
         assertThat(Client.of(port).get("/api/products", "X-Note", "x".repeat(8_000)).code())

@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
+import com.winemall.test.TestClock;
 import com.winemall.tokens.Es256;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +55,7 @@ public final class Tokens {
     }
 
     public static String expired() {
-        return signed(OURS, claims("winemall", "customer", Instant.now().minusSeconds(60)));
+        return signed(OURS, claims("winemall", "customer", TestClock.now().minusSeconds(60)));
     }
 
     public static String ofAnotherIssuer() {
@@ -96,7 +97,7 @@ public final class Tokens {
     }
 
     private static Instant inAnHour() {
-        return Instant.now().plus(LIFETIME);
+        return TestClock.now().plus(LIFETIME);
     }
 
     private static JWTClaimsSet claims(String issuer, String person, Instant expiry) {

@@ -3,10 +3,10 @@ package com.winemall.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.WebSocket;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,8 +102,10 @@ class WebSocketIT {
 
     @Test
     void a_connection_ends_when_its_token_expires() {
-        var page =
-                keep(OpenPage.ofMember(port, Tokens.until(Instant.now().plusSeconds(5), customer)));
+        var expiry = TestClock.now().plusSeconds(60);
+        var page = keep(OpenPage.ofMember(port, Tokens.until(expiry, customer))).watching();
+
+        TestClock.RUNNING.advanceTo(expiry);
 
         assertThat(page.closed()).isEqualTo(4401);
     }

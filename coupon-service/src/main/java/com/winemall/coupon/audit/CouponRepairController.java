@@ -1,9 +1,12 @@
 package com.winemall.coupon.audit;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.code.Code;
+import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,10 +18,12 @@ class CouponRepairController implements CouponRepairApi {
 
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
+    private final Clock clock;
 
-    CouponRepairController(JdbcClient jdbc, TransactionOperations transaction) {
+    CouponRepairController(JdbcClient jdbc, TransactionOperations transaction, Clock clock) {
         this.jdbc = jdbc;
         this.transaction = transaction;
+        this.clock = clock;
     }
 
     @Override
@@ -68,11 +73,12 @@ class CouponRepairController implements CouponRepairApi {
             jdbc.sql(
                             """
                             insert into redemption (order_id, coupon_code, state, discount, redeemed_at, updated_at)
-                            values (:id, :code, 'REDEEMED', :discount, now(), now())
+                            values (:id, :code, 'REDEEMED', :discount, :now, :now)
                             """)
                     .param("id", id)
                     .param("code", code)
                     .param("discount", body.discount())
+                    .param("now", utc(clock.instant()))
                     .update();
         }
         return isAssigned && !isTaken;

@@ -37,8 +37,9 @@ class CampaignIT {
 
     @Test
     void a_created_campaign_is_public() {
-        var from = clock.instant().plusSeconds(60);
-        var until = clock.instant().plusSeconds(3_600);
+        var before = clock.instant();
+        var from = before.plusSeconds(60);
+        var until = before.plusSeconds(3_600);
 
         var created =
                 mall.admin()
@@ -53,6 +54,8 @@ class CampaignIT {
 
         assertThat(created.status()).isEqualTo(201);
         var id = created.text("id");
+        var createdAt = Instant.parse(created.text("createdAt"));
+        assertThat(createdAt).isBetween(before, clock.instant());
         assertThat(created.location()).contains(CAMPAIGNS + "/" + id);
         assertThat(created.body().toString())
                 .isEqualTo(
@@ -62,11 +65,7 @@ class CampaignIT {
                         "validFrom":"%s","validUntil":"%s","createdAt":"%s","lotteryHash":"%s"}\
                         """
                                 .formatted(
-                                        id,
-                                        from,
-                                        until,
-                                        clock.instant(),
-                                        created.text("lotteryHash")));
+                                        id, from, until, createdAt, created.text("lotteryHash")));
         assertThat(created.text("lotteryHash")).hasSize(64);
         assertThat(mall.api().get(CAMPAIGNS + "/" + id).body()).isEqualTo(created.body());
     }
@@ -84,9 +83,7 @@ class CampaignIT {
 
     @Test
     void campaigns_are_listed_in_pages_newest_first() {
-        clock.advance(Duration.ofMillis(1));
         var first = mall.campaignOf(1);
-        clock.advance(Duration.ofMillis(1));
         var second = mall.campaignOf(1);
 
         var page = mall.api().get(CAMPAIGNS + "?page=0&size=1").body();
@@ -259,6 +256,6 @@ class CampaignIT {
         return """
         {"name":"%s","validUntil":"%s","discount":%s,"quantity":%s}
         """
-                .formatted(name, Instant.now().plusSeconds(86_400), discount, quantity);
+                .formatted(name, TestClock.now().plusSeconds(86_400), discount, quantity);
     }
 }

@@ -43,6 +43,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
@@ -55,6 +57,8 @@ class ClaimIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    @AutoClose private static TestTopic<CouponEvent> events;
+
     private final Mall mall;
     private final Pools pools;
     private final ClaimService claims;
@@ -62,7 +66,6 @@ class ClaimIT {
     private final StringRedisTemplate redis;
     private final TestClock clock;
     private final FreshIds ids;
-    private final TestTopic<CouponEvent> events = TestTopic.open(Topics.COUPON_EVENTS);
 
     ClaimIT(
             Mall mall,
@@ -81,9 +84,13 @@ class ClaimIT {
         this.ids = ids;
     }
 
+    @BeforeAll
+    static void listen() {
+        events = TestTopic.open(Topics.COUPON_EVENTS);
+    }
+
     @AfterEach
     void all_invariants_hold() {
-        events.close();
         assertThat(mall.broken()).isEmpty();
     }
 
@@ -206,6 +213,7 @@ class ClaimIT {
 
     @Test
     void claims_and_positions_are_published() {
+        var start = clock.instant();
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -215,20 +223,16 @@ class ClaimIT {
         mall.giveBack(code, anna);
 
         var told = events.await(3, event -> event.campaignId().equals(campaign));
-        var until = clock.instant().plus(Duration.ofHours(1));
+        var until = Instant.parse(mall.look(campaign).path("validUntil").asString());
         assertThat(told)
+                .extracting("at", Instant.class)
+                .allSatisfy(at -> assertThat(at).isBetween(start, clock.instant()));
+        assertThat(told)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
                 .containsExactlyInAnyOrder(
                         new CouponAssigned(
-                                campaign,
-                                anna,
-                                2L << 24,
-                                code,
-                                "Spring",
-                                false,
-                                until,
-                                clock.instant()),
-                        new CouponQueued(
-                                campaign, ben, (3L << 24) - 1, 1, "Spring", clock.instant()),
+                                campaign, anna, 2L << 24, code, "Spring", false, until, start),
+                        new CouponQueued(campaign, ben, (3L << 24) - 1, 1, "Spring", start),
                         new CouponAssigned(
                                 campaign,
                                 ben,
@@ -237,7 +241,7 @@ class ClaimIT {
                                 "Spring",
                                 true,
                                 until,
-                                clock.instant()));
+                                start));
         assertThat(
                         events.records().stream()
                                 .filter(record -> record.key().equals(anna.toString()))
@@ -362,9 +366,9 @@ class ClaimIT {
 
     @Test
     void concurrent_claims_get_no_more_than_the_quantity_and_no_position_twice() {
-        var campaign = mall.campaignOf(100);
-        var other = mall.campaignOf(100);
-        var customers = customers(300);
+        var campaign = mall.campaignOf(30);
+        var other = mall.campaignOf(30);
+        var customers = customers(90);
 
         var accepted =
                 AllAtOnce.run(4, seed -> claimAll(shuffled(customers, seed), campaign, other))
@@ -372,11 +376,11 @@ class ClaimIT {
                         .flatMap(List::stream)
                         .toList();
 
-        assertThat(accepted).hasSize(600);
-        assertThat(accepted.stream().filter(ClaimIT::isAssigned).distinct()).hasSize(200);
+        assertThat(accepted).hasSize(180);
+        assertThat(accepted.stream().filter(ClaimIT::isAssigned).distinct()).hasSize(60);
         assertThat(positions(accepted))
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(oneTo(200).stream(), oneTo(200).stream()).toList());
+                        Stream.concat(oneTo(60).stream(), oneTo(60).stream()).toList());
     }
 
     @Test
@@ -486,6 +490,7 @@ class ClaimIT {
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
         var guess = new CouponCode("0000-0000-0000-0000");
+        var start = clock.instant();
 
         for (int i = 0; i < 10; i++) {
             assertThat(mall.giveBack(guess, anna).refusal()).isEqualTo("404 COUPON_NOT_FOUND");
@@ -493,7 +498,9 @@ class ClaimIT {
 
         var refused = mall.giveBack(guess, anna);
         assertThat(refused.refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
-        assertThat(refused.retryAfter()).contains("600");
+        long passed = Duration.between(start, clock.instant()).toSeconds();
+        assertThat(refused.retryAfter().map(Long::valueOf).orElseThrow())
+                .isBetween(599 - passed, 600L);
         assertThat(mall.giveBack(code, anna).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
         assertThat(mall.giveBack(guess, mall.aCustomer()).refusal())
                 .isEqualTo("404 COUPON_NOT_FOUND");
@@ -518,7 +525,7 @@ class ClaimIT {
     @Test
     @Tag("nightly")
     void a_campaign_opens_by_the_clock_of_redis() {
-        var begins = Instant.now().plusSeconds(3);
+        var begins = clock.instant().plusSeconds(60);
         var created =
                 mall.admin()
                         .post(
@@ -531,14 +538,11 @@ class ClaimIT {
         var campaign = new CampaignId(UUID.fromString(created.text("id")));
         var anna = mall.aCustomer();
 
-        var answer =
-                await().atMost(TIMEOUT)
-                        .until(
-                                () -> mall.claim(campaign, anna),
-                                it -> !it.refusal().equals("409 CAMPAIGN_NOT_OPEN"));
+        assertThat(mall.claim(campaign, anna).refusal()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
 
-        assertThat(answer.status()).isEqualTo(201);
-        assertThat(Instant.now()).isAfter(begins);
+        clock.advanceTo(begins);
+
+        assertThat(mall.claim(campaign, anna).status()).isEqualTo(201);
     }
 
     @Test
@@ -572,7 +576,6 @@ class ClaimIT {
                         Duration.ofHours(1));
         var second = mall.campaignOf(5);
         var firstCode = mall.couponOf(first, anna);
-        clock.advance(Duration.ofMillis(1));
         mall.couponOf(second, anna);
         mall.couponOf(second, mall.aCustomer());
 

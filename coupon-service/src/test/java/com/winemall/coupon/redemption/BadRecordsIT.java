@@ -11,8 +11,8 @@ import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.test.BadRecords;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class BadRecordsIT {
                         Topics.COUPON_COMMANDS.name(),
                         returning(mall.anOrder()),
                         Topics.USER_EVENTS.name(),
-                        new CustomerLeft(mall.aCustomer(), 2, Instant.now())));
+                        new CustomerLeft(mall.aCustomer(), 2, TestClock.now())));
     }
 
     @Test

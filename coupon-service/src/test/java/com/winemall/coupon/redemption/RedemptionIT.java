@@ -32,15 +32,18 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -50,16 +53,16 @@ class RedemptionIT {
 
     private static final String PERCENT = "{\"type\":\"PERCENT\",\"value\":10,\"max\":2000}";
 
+    @AutoClose private static TestTopic<CouponCommand> commands;
+    @AutoClose private static TestTopic<SagaReply> replies;
+    @AutoClose private static TestTopic<CouponCommand> deadLetters;
+
     private final Mall mall;
     private final CouponCommandHandler handler;
     private final ClaimService claims;
     private final MessagePublisher publisher;
     private final MeterRegistry meters;
     private final TestClock clock;
-    private final TestTopic<CouponCommand> commands = TestTopic.open(Topics.COUPON_COMMANDS);
-    private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
-    private final TestTopic<CouponCommand> deadLetters =
-            TestTopic.openDeadLetters(Topics.COUPON_COMMANDS, "redemption");
 
     private final CustomerId anna;
     private final OrderId order;
@@ -81,12 +84,16 @@ class RedemptionIT {
         this.order = mall.anOrder();
     }
 
+    @BeforeAll
+    static void listen() {
+        commands = TestTopic.open(Topics.COUPON_COMMANDS);
+        replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
+        deadLetters = TestTopic.openDeadLetters(Topics.COUPON_COMMANDS, "redemption");
+    }
+
     @AfterEach
     void all_invariants_hold() {
         assertThat(deadLetters.messages()).isEmpty();
-        commands.close();
-        replies.close();
-        deadLetters.close();
         assertThat(mall.broken()).isEmpty();
     }
 
@@ -269,6 +276,7 @@ class RedemptionIT {
     void two_hundred_orders_take_a_few_transactions_of_three_statements() {
         var campaign = mall.campaignOf(200);
         var burst = ordersWithCoupons(campaign, 200);
+        var orders = Set.copyOf(burst.stream().map(RedeemCoupon::orderId).toList());
         long pollsBefore = polls();
         double replaysBefore = replays();
         var statements = new ListAppender<ILoggingEvent>();
@@ -278,7 +286,7 @@ class RedemptionIT {
         statements.start();
 
         publisher.sendAndAwait(burst.stream().map(RedemptionIT::outgoing).toList());
-        var redeemed = replies.await(200, reply -> answers(reply, burst));
+        var redeemed = replies.await(200, reply -> orders.contains(reply.orderId()));
 
         log.detachAppender(statements);
         log.setLevel(null);
@@ -371,6 +379,7 @@ class RedemptionIT {
     void the_audit_lists_the_orders_that_have_a_coupon_a_page_at_a_time() {
         var campaign = mall.campaignOf(5);
         var orders = ordersWithCoupons(campaign, 5);
+        var start = clock.instant();
         handler.handle(orders);
         handler.handle(
                 List.of(giveBack(orders.getFirst().orderId(), orders.getFirst().couponCode())));
@@ -381,6 +390,8 @@ class RedemptionIT {
         var rest =
                 mall.admin().get("/audit/live-redemptions?after=" + live.get(2).orderId()).body();
 
+        var since = Instant.parse(first.path(0).path("since").asString());
+        assertThat(since).isBetween(start, clock.instant());
         assertThat(first.toString())
                 .isEqualTo(
                         live.subList(0, 3).stream()
@@ -388,7 +399,7 @@ class RedemptionIT {
                                         """
                                         {"orderId":"%s","since":"%s"}\
                                         """
-                                                .formatted(command.orderId(), clock.instant()))
+                                                .formatted(command.orderId(), since))
                                 .toList()
                                 .toString()
                                 .replace(", ", ","));
@@ -453,11 +464,6 @@ class RedemptionIT {
 
     private List<SagaReply> answersTo(OrderId orderId, String command, int count) {
         return replies.await(count, reply -> reply.commandId().equals(id(orderId, command)));
-    }
-
-    private static boolean answers(SagaReply reply, List<RedeemCoupon> orders) {
-        return new HashSet<>(orders.stream().map(RedeemCoupon::orderId).toList())
-                .contains(reply.orderId());
     }
 
     private double replays() {

@@ -3,7 +3,6 @@ package com.winemall.gateway.live;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.routing.LoadBalancer;
-import com.winemall.gateway.routing.RoutingSettings;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
@@ -48,7 +47,6 @@ class OrderFeed {
     private final LoadBalancer instances;
     private final HttpClient http;
     private final JsonMapper json;
-    private final Duration handshakeTimeout;
     private volatile @Nullable FeedRequests requests;
     private Disposable running = Disposables.disposed();
 
@@ -57,12 +55,10 @@ class OrderFeed {
             HttpClient http,
             ServiceKeys keys,
             JsonMapper json,
-            RoutingSettings settings,
             MeterRegistry meters) {
         this.instances = instances;
         this.http = http.headers(sent -> sent.set(ServiceKeys.HEADER, keys.sent()));
         this.json = json;
-        this.handshakeTimeout = settings.timeout(TimeoutProfile.LIVE);
         Gauge.builder("winemall.live.feed.connected", () -> requests == null ? 0 : 1)
                 .description("Whether this gateway gets the changes of orders from order-service")
                 .register(meters);
@@ -123,7 +119,7 @@ class OrderFeed {
                                 .build())
                 .uri(address + "/live-feed")
                 .connect()
-                .timeout(handshakeTimeout);
+                .timeout(TimeoutProfile.LIVE.timeout());
     }
 
     private Mono<Void> receive(Connection connection, Listener listener) {

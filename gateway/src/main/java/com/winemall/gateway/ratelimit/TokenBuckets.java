@@ -61,11 +61,16 @@ class TokenBuckets {
                 .map(wait -> Duration.of(wait, ChronoUnit.MICROS));
     }
 
+    @Bean
+    static BucketsTimeout bucketsTimeout() {
+        return new BucketsTimeout(Duration.ofMillis(50));
+    }
+
     /// A request gives up on Redis much sooner than the probe of the connection does.
     @Bean
     static LettuceClientOptionsBuilderCustomizer shortTimeoutForBuckets(
-            RateLimitSettings settings, DataRedisProperties redis) {
-        long forBuckets = settings.timeout().toMillis();
+            BucketsTimeout timeout, DataRedisProperties redis) {
+        long forBuckets = timeout.value().toMillis();
         long forOthers = Objects.requireNonNull(redis.getTimeout()).toMillis();
         var timeouts =
                 new TimeoutOptions.TimeoutSource() {

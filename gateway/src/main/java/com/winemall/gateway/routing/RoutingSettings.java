@@ -6,15 +6,13 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// Where the services are, and how long they may take to respond.
+/// Where the services are, and how many requests they get at a time.
 ///
 /// @param requestsAtOnceMax how many requests of a profile each service gets from this gateway at a
 ///   time; a profile that is absent has no limit
@@ -22,13 +20,8 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("winemall")
 public record RoutingSettings(
         @NotNull @Valid Services services,
-        @NotNull Map<TimeoutProfile, Duration> timeouts,
         @NotNull Map<TimeoutProfile, @Positive Integer> requestsAtOnceMax,
         @DefaultValue Instances instances) {
-
-    public Duration timeout(TimeoutProfile profile) {
-        return Objects.requireNonNull(timeouts.get(profile), () -> "no timeout for " + profile);
-    }
 
     record Services(
             @NotNull @Valid Location userService,

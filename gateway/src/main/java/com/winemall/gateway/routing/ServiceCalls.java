@@ -21,14 +21,14 @@ public class ServiceCalls {
 
     private final LoadBalancer instances;
     private final HttpClient http;
-    private final RoutingSettings settings;
+    private final ServiceTimeouts timeouts;
     private final ServiceKeys keys;
 
     ServiceCalls(
-            LoadBalancer instances, HttpClient http, RoutingSettings settings, ServiceKeys keys) {
+            LoadBalancer instances, HttpClient http, ServiceTimeouts timeouts, ServiceKeys keys) {
         this.instances = instances;
         this.http = http;
-        this.settings = settings;
+        this.timeouts = timeouts;
         this.keys = keys;
     }
 
@@ -75,7 +75,7 @@ public class ServiceCalls {
                                                 .map(text ->
                                                         new Response(
                                                                 response.status().code(), text)))
-                                .timeout(settings.timeout(upstream.profile())));
+                                .timeout(timeouts.of(upstream.profile())));
     }
 
     /// What a service has answered.

@@ -27,9 +27,11 @@ class UpstreamErrors implements GlobalFilter, Ordered {
     private static final Logger log = LoggerFactory.getLogger(UpstreamErrors.class);
 
     private final ProblemWriter problems;
+    private final ServiceTimeouts timeouts;
 
-    UpstreamErrors(ProblemWriter problems) {
+    UpstreamErrors(ProblemWriter problems, ServiceTimeouts timeouts) {
         this.problems = problems;
+        this.timeouts = timeouts;
     }
 
     @Override
@@ -40,7 +42,8 @@ class UpstreamErrors implements GlobalFilter, Ordered {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         var response = exchange.getResponse();
-        return chain.filter(exchange.mutate().response(new CompleteResponse(response)).build())
+        var complete = new CompleteResponse(response, timeouts.ofShortBody());
+        return chain.filter(exchange.mutate().response(complete).build())
                 .onErrorResume(failure ->
                         response.isCommitted() ? Mono.error(failure) : answer(exchange, failure));
     }
@@ -62,10 +65,12 @@ class UpstreamErrors implements GlobalFilter, Ordered {
     private static final class CompleteResponse extends ServerHttpResponseDecorator {
 
         private static final int SHORT_BODY_BYTES = 16 * 1024;
-        private static final Duration SHORT_BODY_TIMEOUT = Duration.ofSeconds(5);
 
-        CompleteResponse(ServerHttpResponse response) {
+        private final Duration timeout;
+
+        CompleteResponse(ServerHttpResponse response, Duration timeout) {
             super(response);
+            this.timeout = timeout;
         }
 
         @Override
@@ -73,7 +78,7 @@ class UpstreamErrors implements GlobalFilter, Ordered {
             long length = getHeaders().getContentLength();
             return length < 0 || length > SHORT_BODY_BYTES
                     ? super.writeWith(body)
-                    : super.writeWith(DataBufferUtils.join(body).timeout(SHORT_BODY_TIMEOUT));
+                    : super.writeWith(DataBufferUtils.join(body).timeout(timeout));
         }
     }
 }

@@ -24,12 +24,12 @@ class UpstreamFilter implements GlobalFilter, Ordered {
 
     private final RequestQueues queues;
     private final LoadBalancer instances;
-    private final RoutingSettings settings;
+    private final ServiceTimeouts timeouts;
 
-    UpstreamFilter(RequestQueues queues, LoadBalancer instances, RoutingSettings settings) {
+    UpstreamFilter(RequestQueues queues, LoadBalancer instances, ServiceTimeouts timeouts) {
         this.queues = queues;
         this.instances = instances;
-        this.settings = settings;
+        this.timeouts = timeouts;
     }
 
     @Override
@@ -75,7 +75,7 @@ class UpstreamFilter implements GlobalFilter, Ordered {
     }
 
     private Duration timeout(TimeoutProfile profile, ServerWebExchange exchange) {
-        var timeout = settings.timeout(profile);
+        var timeout = timeouts.of(profile);
         var wait = PreferWait.of(exchange.getRequest().getHeaders());
         return profile == TimeoutProfile.WAITING && wait != null ? timeout.plus(wait) : timeout;
     }

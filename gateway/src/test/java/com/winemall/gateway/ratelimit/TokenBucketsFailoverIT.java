@@ -36,9 +36,7 @@ class TokenBucketsFailoverIT {
                     .withUserConfiguration(TokenBuckets.class)
                     .withBean(
                             RateLimitSettings.class,
-                            () ->
-                                    new RateLimitSettings(
-                                            Duration.ofMillis(50), LIMITS, LIMITS, List.of()))
+                            () -> new RateLimitSettings(LIMITS, LIMITS, List.of()))
                     .withPropertyValues(
                             "spring.data.redis.connect-timeout=1s", "spring.data.redis.timeout=2s");
 

@@ -7,7 +7,6 @@ import com.winemall.gateway.ratelimit.RateLimitSettings.Limits;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +56,6 @@ class TrustedProxiesTest {
 
     private static RateLimitSettings settings(String... trustedProxies) {
         var limits = new Limits(new Bucket(1, 1), new Bucket(1, 1));
-        return new RateLimitSettings(
-                Duration.ofMillis(50), limits, limits, List.of(trustedProxies));
+        return new RateLimitSettings(limits, limits, List.of(trustedProxies));
     }
 }

@@ -28,7 +28,7 @@ class RequestQueuesTest {
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final RequestQueues queues =
             new RequestQueues(
-                    new RoutingSettings(null, Map.of(), Map.of(ORDINARY, 2, PAYMENT, 2), null),
+                    new RoutingSettings(null, Map.of(ORDINARY, 2, PAYMENT, 2), null),
                     new Budgets(new Budgets.Settings(true), meters),
                     meters);
     private int addresses;

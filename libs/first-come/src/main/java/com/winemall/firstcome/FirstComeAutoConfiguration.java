@@ -8,6 +8,7 @@ import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.admission.QueueGauge;
 import com.winemall.firstcome.admission.Statistics;
 import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
@@ -72,6 +73,11 @@ import org.springframework.context.annotation.Import;
     Watermarks.class
 })
 public class FirstComeAutoConfiguration {
+
+    @Bean
+    FirstComeLimits firstComeLimits() {
+        return FirstComeLimits.DEFAULT;
+    }
 
     /// Pools open and close by the clock of Redis. In cluster mode, any one node answers.
     @Bean

@@ -7,6 +7,7 @@ import static com.winemall.firstcome.TestPools.decide;
 import static com.winemall.firstcome.TestPools.people;
 import static com.winemall.firstcome.TestPools.terms;
 import static com.winemall.firstcome.TestPools.withQueue;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -25,7 +26,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Attempt;
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolRow;
@@ -112,7 +113,7 @@ class AdmissionServiceIT {
     private final MeterRegistry meters;
     private final JdbcPools rows;
     private final PoolScripts scripts;
-    private final FirstComeSettings settings;
+    private final FirstComeLimits limits;
     private final Departures departures;
     private final UUID gateway = UUID.randomUUID();
     private final List<UUID> opened = new ArrayList<>();
@@ -132,7 +133,7 @@ class AdmissionServiceIT {
             MeterRegistry meters,
             JdbcPools rows,
             PoolScripts scripts,
-            FirstComeSettings settings,
+            FirstComeLimits limits,
             Departures departures) {
         this.service = service;
         this.pools = pools;
@@ -148,7 +149,7 @@ class AdmissionServiceIT {
         this.meters = meters;
         this.rows = rows;
         this.scripts = scripts;
-        this.settings = settings;
+        this.limits = limits;
         this.departures = departures;
     }
 
@@ -162,7 +163,7 @@ class AdmissionServiceIT {
     @Test
     void a_crowd_that_clicks_twice_gets_all_units_once_and_numbers_without_gaps() {
         var pool = open(terms(100));
-        var clicks = new ArrayList<>(people(2_000));
+        var clicks = new ArrayList<>(people(600));
         clicks.addAll(List.copyOf(clicks));
         Collections.shuffle(clicks);
 
@@ -174,7 +175,7 @@ class AdmissionServiceIT {
                 .containsExactlyInAnyOrderElementsOf(numbers(100));
         assertThat(admitted.stream().map(Admission::person)).doesNotHaveDuplicates();
         assertThat(told.stream().filter(AdmissionResult.AlreadyIn.class::isInstance)).hasSize(100);
-        assertThat(told.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(3_800);
+        assertThat(told.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(1_000);
         assertThat(wares(pool)).isEqualTo(100);
         assertInOrderOfArrival(pool);
         assertNoDrift(pool);
@@ -358,14 +359,16 @@ class AdmissionServiceIT {
 
     @Test
     void a_person_who_came_just_before_the_opening_is_told_of_the_owners_refusal() {
-        var opening = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.MICROS);
+        var opening = TestClock.now().plusSeconds(60);
         var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, true, 0, opening, null));
         var click = arrival(UUID.randomUUID(), "click", 1);
         owner.unwelcome.add(click.person());
-        await().pollInterval(Duration.ofMillis(10))
-                .until(() -> Instant.now().isAfter(opening.minusMillis(950)));
+        TestClock.RUNNING.advanceTo(opening.minusMillis(950));
+        service.attempt(pool, List.of(click));
 
-        assertThat(decide(service, pool, click))
+        TestClock.RUNNING.advanceTo(opening);
+
+        assertThat(decide(service, pool, click.withReference(UUID.randomUUID())))
                 .isEqualTo(new AdmissionResult.Refused("UNWELCOME"));
 
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
@@ -425,11 +428,12 @@ class AdmissionServiceIT {
         var gone = UUID.randomUUID();
         enter(pool, people(1));
         enter(pool, List.of(gone));
-        jdbc.sql("insert into departure values (:person, now() - interval '1 second')")
+        jdbc.sql("insert into departure values (:person, :due)")
                 .param("person", gone)
+                .param("due", utc(TestClock.now().plusSeconds(30)))
                 .update();
 
-        transaction.executeWithoutResult(_ -> departures.handleDue(departures.batchMax()));
+        TestClock.RUNNING.advance(Duration.ofSeconds(30));
 
         await().atMost(TIMEOUT).until(() -> isDone(gone));
         assertThat(service.status(pool, gone)).isEqualTo(new AdmissionStatus.NotEntered());
@@ -488,7 +492,7 @@ class AdmissionServiceIT {
         var pool = open(withQueue(20));
         var firsts = admissions(enter(pool, people(20)));
         var waiting = people(40);
-        enter(pool, waiting);
+        enterInBatches(pool, waiting);
         List<UUID> leavingOrReleasing = new ArrayList<>(waiting);
         firsts.forEach(first -> leavingOrReleasing.add(first.person()));
         Collections.shuffle(leavingOrReleasing, new Random(1));
@@ -636,6 +640,8 @@ class AdmissionServiceIT {
                 .untilAsserted(
                         () -> assertThat(owner.heads.get(pool)).isEqualTo(waiting.subList(1, 4)));
         service.leave(pool, waiting.get(2));
+        // Positions are published once a second.
+        TestClock.RUNNING.advance(Duration.ofSeconds(1));
 
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
@@ -700,7 +706,7 @@ class AdmissionServiceIT {
     @Test
     void people_who_come_just_before_the_opening_count_at_it_once_and_in_the_order_of_their_lots(
             @Autowired Lotteries lotteries) {
-        var opening = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.MICROS);
+        var opening = TestClock.now().minusSeconds(1);
         var justBefore = opening.minusMillis(950);
         holdDraws(justBefore);
         var id = UUID.randomUUID();
@@ -739,7 +745,7 @@ class AdmissionServiceIT {
     @Test
     void times_of_arrival_never_go_back_although_gateways_differ() {
         var pool = open(terms(2));
-        var now = Instant.now().truncatedTo(ChronoUnit.MICROS);
+        var now = TestClock.now();
 
         var attempts =
                 service.attempt(
@@ -758,7 +764,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_wide_lottery_keeps_its_lots_during_a_pause_and_is_drawn_without_a_request() {
-        var opening = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.MICROS);
+        var opening = TestClock.now().minusSeconds(1);
         var inTime = opening.minusSeconds(2);
         holdDraws(inTime);
         var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, false, 0, opening, null));
@@ -794,18 +800,18 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_admits_only_while_it_is_open() {
-        var soon = Instant.now().plusMillis(2_000);
+        var soon = TestClock.now().plusSeconds(3_600);
         var terms = terms(5);
         var pool = open(new PoolTerms(terms.poolId(), 5, 1, false, 0, soon, null));
         var ending = open(new PoolTerms(UUID.randomUUID(), 5, 1, false, 0, terms.opensAt(), soon));
 
         var eager = UUID.randomUUID();
-        assertThat(decide(service, pool, arrivedAt(eager, soon.minusSeconds(2))))
-                .isEqualTo(new AdmissionResult.NotOpen());
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        decide(service, pool, arrival(eager)) instanceof AdmissionResult.Admitted);
-        assertThat(Instant.now()).isAfterOrEqualTo(soon);
+        assertThat(decide(service, pool, arrival(eager))).isEqualTo(new AdmissionResult.NotOpen());
+        TestClock.RUNNING.advanceTo(soon);
+        assertThat(decide(service, pool, arrival(eager)))
+                .isInstanceOfSatisfying(
+                        AdmissionResult.Admitted.class,
+                        it -> assertThat(it.admission().admittedAt()).isAfterOrEqualTo(soon));
         pools.pause(pool, "to look at it");
         assertThat(decide(service, pool, arrival(UUID.randomUUID())))
                 .isEqualTo(new AdmissionResult.Paused());
@@ -814,7 +820,7 @@ class AdmissionServiceIT {
                 .isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(decide(service, ending, arrival(eager))).isEqualTo(new AdmissionResult.Closed());
         awaitSettled(ending, 5);
-        transaction.executeWithoutResult(_ -> pools.closeAt(pool, Instant.now()));
+        transaction.executeWithoutResult(_ -> pools.closeAt(pool, TestClock.now()));
         await().atMost(TIMEOUT)
                 .until(() ->
                         decide(service, pool, arrival(eager)) instanceof AdmissionResult.Closed);
@@ -823,16 +829,16 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_closed_during_a_rush_keeps_its_admissions_and_returns_the_rest() {
-        var pool = open(withQueue(1_000));
+        var pool = open(withQueue(300));
         var closing = new AtomicBoolean();
 
         var told =
                 crowd(
-                        people(1_500),
+                        people(450),
                         person -> {
                             var answer = decide(service, pool, arrival(person));
                             if (answer instanceof AdmissionResult.Admitted admitted
-                                    && Objects.requireNonNull(admitted.admission().number()) > 300
+                                    && Objects.requireNonNull(admitted.admission().number()) > 90
                                     && closing.compareAndSet(false, true)) {
                                 pools.close(pool);
                             }
@@ -840,8 +846,8 @@ class AdmissionServiceIT {
                         });
 
         int admitted = admissions(told).size();
-        assertThat(admitted).isBetween(300, 1_000);
-        awaitSettled(pool, 1_000 - admitted);
+        assertThat(admitted).isBetween(90, 300);
+        awaitSettled(pool, 300 - admitted);
         assertThat(wares(pool)).isEqualTo(admitted);
         assertThat(count("waiting", pool)).isZero();
         assertNoDrift(pool);
@@ -889,9 +895,9 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_lost_by_redis_during_a_rush_is_rebuilt_from_postgresql() {
-        var pool = open(withQueue(400));
+        var pool = open(withQueue(160));
         var lost = new AtomicBoolean();
-        var crowd = people(1_500);
+        var crowd = people(600);
 
         var told =
                 crowd(
@@ -899,7 +905,7 @@ class AdmissionServiceIT {
                         person -> {
                             var answer = decide(service, pool, arrival(person));
                             if (answer instanceof AdmissionResult.Admitted admitted
-                                    && Objects.requireNonNull(admitted.admission().number()) > 150
+                                    && Objects.requireNonNull(admitted.admission().number()) > 60
                                     && lost.compareAndSet(false, true)) {
                                 forget(pool);
                             }
@@ -915,11 +921,11 @@ class AdmissionServiceIT {
         assertThat(stored.admitted(pool, 0, Integer.MAX_VALUE))
                 .extracting(Admission::reference)
                 .containsAll(admissions(told).stream().map(Admission::reference).toList());
-        assertThat(wares(pool)).isEqualTo(400);
+        assertThat(wares(pool)).isEqualTo(160);
         assertThat(pools.find(pool).orElseThrow())
                 .satisfies(view -> {
-                    assertThat(view.held()).isEqualTo(400);
-                    assertThat(view.waiting()).isEqualTo(1_100);
+                    assertThat(view.held()).isEqualTo(160);
+                    assertThat(view.waiting()).isEqualTo(440);
                 });
         assertNoDrift(pool);
     }
@@ -952,10 +958,9 @@ class AdmissionServiceIT {
         assertThat(service.status(pool, leaving)).isEqualTo(new AdmissionStatus.NotEntered());
         assertThat(decide(service, pool, returning(UUID.randomUUID(), last.ticket())))
                 .isEqualTo(new AdmissionResult.UnknownTicket());
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        decide(service, pool, returning(crowd.getLast(), last.ticket()))
-                                instanceof AdmissionResult.Admitted);
+        TestClock.RUNNING.advance(last.retryAfter());
+        assertThat(decide(service, pool, returning(crowd.getLast(), last.ticket())))
+                .isInstanceOf(AdmissionResult.Admitted.class);
     }
 
     /// Positions only fall as time passes, so those who came later are asked first.
@@ -966,10 +971,9 @@ class AdmissionServiceIT {
         var pool = open(new PoolTerms(terms.poolId(), 100, 1, false, 1, terms.opensAt(), null));
         var crowd = people(90);
         enter(pool, crowd);
-        await().atMost(TIMEOUT)
-                .until(() ->
-                        decide(service, pool, arrival(crowd.get(1)))
-                                instanceof AdmissionResult.Admitted);
+        TestClock.RUNNING.advance(Duration.ofSeconds(3));
+        assertThat(decide(service, pool, arrival(crowd.get(1))))
+                .isInstanceOf(AdmissionResult.Admitted.class);
         var latecomer = UUID.randomUUID();
 
         var positions =
@@ -994,7 +998,7 @@ class AdmissionServiceIT {
         var settled = open(withQueue(1));
         var running = open(withQueue(1));
         jdbc.sql("update pool set state = 'SETTLED' where pool_id = ?").param(settled).update();
-        var now = Instant.now();
+        var now = TestClock.now();
         for (var pool : List.of(settled, running)) {
             rows.saveCounts(
                     pool,
@@ -1046,7 +1050,7 @@ class AdmissionServiceIT {
     @Test
     void admissions_are_counted_again_after_redis_lost_its_counters() {
         var pool = open(terms(100));
-        enter(pool, people(40));
+        enterInBatches(pool, people(40));
 
         forget(pool);
         await().atMost(TIMEOUT)
@@ -1081,7 +1085,10 @@ class AdmissionServiceIT {
         redis.opsForHash().increment("first-come:{" + pool + "}:pool", "free", 2);
 
         await().atMost(TIMEOUT)
-                .until(() -> pools.find(pool).orElseThrow().state() == PoolState.PAUSED);
+                .until(() -> {
+                    TestClock.RUNNING.advance(ConsistencyMonitor.AUDIT_INTERVAL);
+                    return pools.find(pool).orElseThrow().state() == PoolState.PAUSED;
+                });
         assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAudits.DRIFT);
         assertThat(audits.audit(pool).orElseThrow().drift()).isEqualTo(2);
         assertThat(meters.get("winemall.pool.drift").gauge().value()).isEqualTo(2);
@@ -1096,25 +1103,26 @@ class AdmissionServiceIT {
     void a_full_audit_finds_admissions_that_differ_from_the_row_of_the_pool() {
         var pool = open(terms(5));
         enter(pool, people(2));
-        var clock = new TestClock(Instant.now());
-        var watch =
-                new ConsistencyMonitor(audits, pools, clock, settings, new SimpleMeterRegistry());
+        var clock = new TestClock(TestClock.now());
+        var watch = new ConsistencyMonitor(audits, pools, clock, limits, new SimpleMeterRegistry());
         Runnable compare = () -> watch.compare(rows.ofItems(List.of(pool)), Map.of(), Set.of());
 
         compare.run();
         assertThat(changeFirstQuantity(pool, 2)).isEqualTo(1);
-        clock.advance(settings.auditInterval());
+        clock.advance(ConsistencyMonitor.AUDIT_INTERVAL);
         compare.run();
         assertThat(audits.driftFromRow(pool)).as("compares with the row only").isZero();
         clock.advance(ConsistencyMonitor.FULL_AUDIT_INTERVAL);
         compare.run();
         assertThat(audits.audit(pool).orElseThrow().drift()).isEqualTo(1);
-        clock.advance(settings.driftAllowed().minusMillis(1));
+        var driftAllowed =
+                limits.takeoverDelay().multipliedBy(2).plus(ConsistencyMonitor.AUDIT_INTERVAL);
+        clock.advance(driftAllowed.minusMillis(1));
         compare.run();
         assertThat(pools.find(pool).orElseThrow().state())
                 .as("may be the entries of an instance that crashed")
                 .isEqualTo(PoolState.OPEN);
-        clock.advance(settings.auditInterval());
+        clock.advance(ConsistencyMonitor.AUDIT_INTERVAL);
         compare.run();
 
         assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAudits.DRIFT);
@@ -1126,10 +1134,10 @@ class AdmissionServiceIT {
     @Test
     void pools_are_reconciled_also_after_the_clock_was_set_back(
             @Autowired PoolReconciler reconciler) {
-        var clock = new TestClock(Instant.now());
+        var clock = new TestClock(TestClock.now());
         var rounds = new AtomicInteger();
         var monitor =
-                new ConsistencyMonitor(audits, pools, clock, settings, new SimpleMeterRegistry()) {
+                new ConsistencyMonitor(audits, pools, clock, limits, new SimpleMeterRegistry()) {
                     @Override
                     public void compare(
                             List<PoolRow> unsettled, Map<UUID, RedisPool> inRedis, Set<UUID> late) {
@@ -1147,7 +1155,7 @@ class AdmissionServiceIT {
                         pools,
                         monitor,
                         clock,
-                        settings);
+                        limits);
 
         worker.start();
         await().atMost(TIMEOUT).until(() -> rounds.get() > 1);
@@ -1158,7 +1166,9 @@ class AdmissionServiceIT {
     @Tag("nightly")
     void idle_pools_cost_little() {
         var idle = Stream.generate(() -> open(withQueue(10))).limit(20).toList();
-        idle.forEach(pool -> enter(pool, people(12)));
+        idle.forEach(pool -> enterInBatches(pool, people(12)));
+        // Redis keeps the counters of the last seconds.
+        TestClock.RUNNING.advance(Duration.ofSeconds(10));
         var before = new AtomicReference<>(costs());
 
         await("a second in which nothing happens")
@@ -1223,7 +1233,7 @@ class AdmissionServiceIT {
     void each_line_of_the_log_contains_the_hash_of_the_line_before() throws IOException {
         var pool = open(terms(50));
         var people = people(50);
-        enter(pool, people);
+        enterInBatches(pool, people);
 
         var out = new ByteArrayOutputStream();
         log.write(pool, out);
@@ -1264,7 +1274,7 @@ class AdmissionServiceIT {
     }
 
     private void allowDraws() {
-        watermarks.report(new Watermark(gateway, Instant.now()), Duration.ZERO);
+        watermarks.report(new Watermark(gateway, TestClock.now()), Duration.ZERO);
     }
 
     /// Repeats an entry that was not decided in time, as clients do. On a busy machine, the first

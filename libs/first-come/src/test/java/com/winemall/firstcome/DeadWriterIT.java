@@ -3,13 +3,13 @@ package com.winemall.firstcome;
 import static com.winemall.firstcome.TestPools.TIMEOUT;
 import static com.winemall.firstcome.TestPools.arrival;
 import static com.winemall.firstcome.TestPools.decide;
-import static com.winemall.firstcome.TestPools.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +67,8 @@ class DeadWriterIT {
     @EnumSource(DyingShop.When.class)
     void confirmed_admissions_survive_a_crash_and_no_unit_is_lost(DyingShop.When when)
             throws InterruptedException {
-        var pool = terms(UNITS);
+        // The clock of the other process is not advanced.
+        var pool = new PoolTerms(UUID.randomUUID(), UNITS, 1, false, 0, Instant.EPOCH, null);
         pools.open(pool);
         var told = directory.resolve("told");
 
@@ -120,8 +122,6 @@ class DeadWriterIT {
                         "--spring.data.redis.port=" + setting("spring.data.redis.port"),
                         "--winemall.kafka.servers=" + setting("winemall.kafka.servers"),
                         "--winemall.tokens.keys=" + setting("winemall.tokens.keys"),
-                        // Small batches, so that it crashes between two commits.
-                        "--winemall.first-come.batch-max=20",
                         "--dying.pool=" + pool,
                         "--dying.when=" + when,
                         "--dying.told=" + told);

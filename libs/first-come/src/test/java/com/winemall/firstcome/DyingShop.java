@@ -5,6 +5,7 @@ import static com.winemall.firstcome.TestPools.decide;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.commit.AfterCommit;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -69,6 +71,13 @@ class DyingShop {
         // A slow first request, alone: in a crowd, its entries would be taken over.
         TestPools.crowd(TestPools.people(1), entering);
         TestPools.crowd(TestPools.people(CROWD), entering);
+    }
+
+    /// The batches are small, so that the process halts between two commits.
+    @Bean
+    @Primary
+    FirstComeLimits smallBatches() {
+        return TestShop.limits(20);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package com.winemall.firstcome;
 
 import static com.winemall.firstcome.TestPools.TIMEOUT;
+import static com.winemall.firstcome.TestPools.awaitDrawsAfterRebuild;
 import static com.winemall.firstcome.TestPools.crowd;
 import static com.winemall.firstcome.TestPools.decide;
 import static com.winemall.firstcome.TestPools.people;
@@ -23,7 +24,6 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
@@ -31,6 +31,7 @@ import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,10 +41,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -67,14 +68,19 @@ class ItemsIT {
     @Autowired private TestShop.Owner owner;
     @Autowired private TransactionOperations transaction;
     @Autowired private JdbcClient jdbc;
-    @Autowired private StringRedisTemplate redis;
 
     private final UUID pool = UUID.randomUUID();
     private final List<UUID> items = new ArrayList<>();
-    private Instant opensAt = Instant.now().minusSeconds(60);
+    private Instant opensAt = TestClock.now().minusSeconds(60);
     private List<Wave> waves = List.of();
     private @Nullable Instant arrivedAt;
     private int minimum;
+
+    /// An open pool would be reconciled ten times a second during all later tests.
+    @AfterEach
+    void closePool() {
+        transaction.executeWithoutResult(_ -> items.forEach(pools::close));
+    }
 
     @Test
     void a_crowd_gets_all_lines_under_one_number_or_nothing() {
@@ -183,8 +189,7 @@ class ItemsIT {
         assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Admitted.class);
         assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isInstanceOf(Admitted.class);
 
-        redis.opsForHash()
-                .increment(PoolKeys.of(pool.toString(), "pool"), "takenAt:1", -60_000_000);
+        TestClock.RUNNING.advance(Duration.ofMinutes(1));
 
         assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isEqualTo(new BelowMinimum(3));
         assertThat(enter(click(ALL, 3, 0))).isInstanceOf(Admitted.class);
@@ -219,7 +224,7 @@ class ItemsIT {
     void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave(
             @Autowired Watermarks watermarks) {
         // The opening has passed, but the draw waits for a gateway that holds earlier entries.
-        opensAt = Instant.now().minusSeconds(1);
+        opensAt = TestClock.now().minusSeconds(1);
         arrivedAt = opensAt.minusSeconds(2);
         var watermark = new Watermark(UUID.randomUUID(), arrivedAt);
         watermarks.report(watermark, TIMEOUT);
@@ -234,6 +239,7 @@ class ItemsIT {
 
         loseRedis();
         watermarks.report(watermark, Duration.ZERO);
+        awaitDrawsAfterRebuild(scripts, pool);
         assertFree(3, 4);
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).entries() == 0);
         loseRedis();

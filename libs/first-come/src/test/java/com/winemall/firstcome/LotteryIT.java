@@ -1,6 +1,7 @@
 package com.winemall.firstcome;
 
 import static com.winemall.firstcome.TestPools.TIMEOUT;
+import static com.winemall.firstcome.TestPools.awaitDrawsAfterRebuild;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,9 +25,9 @@ import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -64,7 +65,7 @@ class LotteryIT {
 
     private final UUID pool = UUID.randomUUID();
     private final UUID gateway = UUID.randomUUID();
-    private final Instant opening = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.MICROS);
+    private final Instant opening = TestClock.now().minusSeconds(1);
     private final Instant inTime = opening.minusSeconds(2);
     private @Nullable Wave wave;
 
@@ -72,6 +73,12 @@ class LotteryIT {
     void holdEntries() {
         lotteries.create(pool);
         watermarks.report(new Watermark(gateway, inTime), TIMEOUT);
+    }
+
+    /// An open pool would be reconciled ten times a second during all later tests.
+    @AfterEach
+    void closePool() {
+        transaction.executeWithoutResult(_ -> pools.close(pool));
     }
 
     @AfterEach
@@ -88,6 +95,7 @@ class LotteryIT {
         assertThat(service.status(pool, people.getFirst()))
                 .isInstanceOf(AdmissionResult.InLottery.class);
         catchUp();
+        awaitDrawsAfterRebuild(scripts, pool);
 
         assertThat(latecomer()).isEqualTo(new AdmissionResult.SoldOut());
         assertThat(winners()).isEqualTo(people.subList(0, 4));
@@ -106,6 +114,7 @@ class LotteryIT {
         scripts.restoreLots(pool, copy);
         redis.opsForHash().put(key("pool"), "run", "of the former primary");
         catchUp();
+        awaitDrawsAfterRebuild(scripts, pool);
 
         await().atMost(TIMEOUT).until(() -> !winners().isEmpty());
         assertThat(winners()).hasSize(9).containsAll(later).doesNotContain(replicated.getFirst());
@@ -121,6 +130,7 @@ class LotteryIT {
         assertThat(scripts.draw(pool, null)).as("waits for that commit").isEmpty();
         scripts.delete(pool);
         catchUp();
+        awaitDrawsAfterRebuild(scripts, pool);
 
         assertThat(latecomer()).isEqualTo(new AdmissionResult.SoldOut());
         assertThat(winners()).isEqualTo(people.subList(0, PoolScripts.CHUNK + 5));
@@ -142,7 +152,7 @@ class LotteryIT {
         open(15);
         var first = withLots(5);
 
-        assertThat(attempt(UUID.randomUUID(), Instant.now()))
+        assertThat(attempt(UUID.randomUUID(), TestClock.now()))
                 .isInstanceOfSatisfying(
                         Attempt.Again.class,
                         it -> assertThat(it.waitsFor()).isEqualTo(Attempt.Wait.DRAW));
@@ -208,7 +218,7 @@ class LotteryIT {
 
     @Test
     void the_lots_of_a_wave_wait_only_for_its_units_and_until_the_next_lottery_opens() {
-        var nextOpening = opening.plus(WINDOW).plusSeconds(8);
+        var nextOpening = opening.plus(Duration.ofHours(1));
         wave = new Wave(1, opening, List.of(new Wave.Kept(nextOpening, 4)));
         open(5);
         var people = withLots(3);
@@ -218,9 +228,14 @@ class LotteryIT {
         scripts.delete(pool);
         releaseFirst();
 
+        awaitWinners(people.subList(0, 2));
+        assertThat(owner.unserved).doesNotContain(people.getLast());
+
+        TestClock.RUNNING.advanceTo(nextOpening.minus(WINDOW));
+
         await().atMost(TIMEOUT).until(() -> owner.unserved.contains(people.getLast()));
         assertThat(winners()).isEqualTo(people.subList(0, 2));
-        attempt(people.getLast(), Instant.now());
+        attempt(people.getLast(), TestClock.now());
         assertThat(lots.lastOf(pool, people.getLast()).orElseThrow().drawAt())
                 .isEqualTo(nextOpening);
     }
@@ -270,7 +285,7 @@ class LotteryIT {
     }
 
     private void catchUp() {
-        watermarks.report(new Watermark(gateway, Instant.now()), TIMEOUT);
+        watermarks.report(new Watermark(gateway, TestClock.now()), TIMEOUT);
     }
 
     private AdmissionResult latecomer() {
@@ -278,7 +293,7 @@ class LotteryIT {
         var last =
                 await().atMost(TIMEOUT)
                         .until(
-                                () -> attempt(person, Instant.now()),
+                                () -> attempt(person, TestClock.now()),
                                 Attempt.Decided.class::isInstance);
         return ((Attempt.Decided) last).result();
     }

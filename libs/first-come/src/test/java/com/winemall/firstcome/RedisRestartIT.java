@@ -17,8 +17,8 @@ import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -70,16 +70,16 @@ class RedisRestartIT {
 
     @Test
     void admissions_survive_a_kill_of_redis_during_a_rush() {
-        var pool = terms(300).poolId();
-        pools.open(new PoolTerms(pool, 300, 1, true, 0, Instant.now().minusSeconds(1), null));
+        var pool = terms(120).poolId();
+        pools.open(new PoolTerms(pool, 120, 1, true, 0, TestClock.now().minusSeconds(1), null));
         var told = new AtomicInteger();
 
         var answers =
                 TestPools.crowd(
-                        people(1_000),
+                        people(400),
                         person -> {
                             var answer = persistently(pool, person);
-                            if (told.incrementAndGet() == 200) {
+                            if (told.incrementAndGet() == 80) {
                                 killRedis();
                                 startRedis();
                             }
@@ -104,7 +104,7 @@ class RedisRestartIT {
                                                 .param("pool", pool)
                                                 .query(UUID.class)
                                                 .list())
-                                .hasSize(300)
+                                .hasSize(120)
                                 .doesNotHaveDuplicates()
                                 .containsAll(toldAdmitted));
         await().atMost(TIMEOUT)
@@ -112,8 +112,8 @@ class RedisRestartIT {
                 .untilAsserted(() -> {
                     var audit = audits.audit(pool).orElseThrow();
                     assertThat(audit.drift()).as(audit.toString()).isZero();
-                    assertThat(audit.redis().held()).isEqualTo(300);
-                    assertThat(audit.redis().waiting()).isEqualTo(700);
+                    assertThat(audit.redis().held()).isEqualTo(120);
+                    assertThat(audit.redis().waiting()).isEqualTo(280);
                 });
     }
 

@@ -8,7 +8,7 @@ import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Entry;
 import com.winemall.firstcome.pool.Entry.Change;
 import com.winemall.firstcome.pool.Entry.Changed;
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolRow;
@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,10 +59,7 @@ class ScriptsAgainstModelIT {
         connections.start();
         redis = new Redis(connections);
         redis.start();
-        var settings =
-                new FirstComeSettings(
-                        null, 500, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO);
-        scripts = new PoolScripts(redis, UUID::randomUUID, settings);
+        scripts = new PoolScripts(redis, UUID::randomUUID, FirstComeLimits.DEFAULT);
     }
 
     @AfterAll
@@ -82,9 +80,7 @@ class ScriptsAgainstModelIT {
     }
 
     private static void playEvery(int step) {
-        for (int seed = 0; seed < GAMES; seed += step) {
-            new Game(seed).play();
-        }
+        IntStream.range(0, GAMES / step).parallel().forEach(i -> new Game(i * step).play());
     }
 
     private static final class Game {
@@ -181,7 +177,7 @@ class ScriptsAgainstModelIT {
                             .getFirst();
 
             assertThat(told(reply))
-                    .as(story())
+                    .as(this::story)
                     .isEqualTo(model.enter(person, request, wanted, acceptsFewer));
         }
 
@@ -250,7 +246,7 @@ class ScriptsAgainstModelIT {
 
             var reply = scripts.leave(poolId, person, person.toString(), only);
 
-            assertThat(reply.text(0)).as(story()).isEqualTo(waits ? "LEFT" : "NOT_ENTERED");
+            assertThat(reply.text(0)).as(this::story).isEqualTo(waits ? "LEFT" : "NOT_ENTERED");
             if (waits) {
                 var entries = reply.entries(1);
                 assertThat(entries.getFirst().changes())
@@ -282,7 +278,10 @@ class ScriptsAgainstModelIT {
             }
             var entries = scripts.update(row()).entries(1);
             if (closes) {
-                assertThat(entries).as(story()).singleElement().isInstanceOf(Entry.Closing.class);
+                assertThat(entries)
+                        .as(this::story)
+                        .singleElement()
+                        .isInstanceOf(Entry.Closing.class);
                 unwritten.addAll(entries);
             } else {
                 assertServed(entries, served);
@@ -322,14 +321,14 @@ class ScriptsAgainstModelIT {
                             entries.stream()
                                     .map(entry -> ((Changed) entry).admission().ticket())
                                     .toList())
-                    .as(story())
+                    .as(this::story)
                     .isEqualTo(expected);
         }
 
         private void compare() {
             var pool = scripts.read(poolId);
             assertThat(List.of(pool.state(), pool.entries()))
-                    .as(story())
+                    .as(this::story)
                     .isEqualTo(List.of(model.state, (long) unwritten.size()));
             for (var it : model.items) {
                 var item = pool.item(it.position);
@@ -339,7 +338,7 @@ class ScriptsAgainstModelIT {
                                 .mapToLong(Changed::units)
                                 .sum();
                 assertThat(item)
-                        .as(story())
+                        .as(this::story)
                         .isEqualTo(
                                 new RedisPool.Item(
                                         !it.state.equals("CLOSED"),
@@ -351,9 +350,9 @@ class ScriptsAgainstModelIT {
                                         it.withdrawn,
                                         unwrittenUnits));
                 assertThat(item.free() + item.held() + item.sold() + item.withdrawn())
-                        .as(story())
+                        .as(this::story)
                         .isEqualTo(item.quantity());
-                assertThat(item.free() + overbooked).as(story()).isNotNegative();
+                assertThat(item.free() + overbooked).as(this::story).isNotNegative();
             }
         }
 

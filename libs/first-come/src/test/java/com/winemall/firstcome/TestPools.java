@@ -1,5 +1,7 @@
 package com.winemall.firstcome;
 
+import static org.awaitility.Awaitility.await;
+
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
@@ -7,6 +9,8 @@ import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +29,7 @@ final class TestPools {
 
     static PoolTerms terms(long quantity) {
         return new PoolTerms(
-                UUID.randomUUID(), quantity, 1, false, 0, Instant.now().minusSeconds(60), null);
+                UUID.randomUUID(), quantity, 1, false, 0, TestClock.now().minusSeconds(60), null);
     }
 
     static PoolTerms withQueue(long quantity) {
@@ -82,6 +86,14 @@ final class TestPools {
         return attempt instanceof Attempt.Decided(var result)
                 ? result
                 : new AdmissionResult.NotReady();
+    }
+
+    /// Waits for a rebuild, and then passes the two seconds in which a rebuilt pool draws no lots
+    /// because it waits for the reports of the gateways.
+    static void awaitDrawsAfterRebuild(PoolScripts scripts, UUID pool) {
+        await().atMost(TIMEOUT)
+                .until(() -> scripts.read(pool), it -> it.sameRun() && it.state().equals("OPEN"));
+        TestClock.RUNNING.advance(Duration.ofSeconds(2));
     }
 
     static List<UUID> people(int count) {

@@ -1,10 +1,13 @@
 package com.winemall.firstcome;
 
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.jdbc.SqlArrays;
 import com.winemall.starter.security.AccessRules;
+import com.winemall.test.RunningClock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -15,14 +18,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A minimal service with a pool. Each admission becomes a row of `ware`.
 @SpringBootApplication
+@Import(RunningClock.class)
 class TestShop {
 
     public static void main(String[] arguments) {
         SpringApplication.run(TestShop.class, arguments);
+    }
+
+    @Bean
+    @Primary
+    FirstComeLimits shortWaits() {
+        return limits(FirstComeLimits.DEFAULT.batchMax());
+    }
+
+    static FirstComeLimits limits(int batchMax) {
+        return new FirstComeLimits(
+                batchMax,
+                FirstComeLimits.DEFAULT.timeout(),
+                Duration.ofMillis(100),
+                Duration.ofSeconds(1));
     }
 
     @Bean

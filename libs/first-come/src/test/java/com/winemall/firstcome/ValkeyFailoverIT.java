@@ -19,11 +19,11 @@ import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.redis.Redis;
-import com.winemall.starter.database.ServerClock;
 import com.winemall.starter.messaging.Outage;
 import com.winemall.test.ReplicatedValkey;
 import com.winemall.test.ReplicatedValkey.Mode;
 import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -152,7 +152,6 @@ class ValkeyFailoverIT {
         @Autowired private Lotteries lotteries;
         @Autowired private Watermarks watermarks;
         @Autowired private Redis redis;
-        @Autowired private ServerClock redisClock;
 
         final UUID pool = UUID.randomUUID();
         final String key = PoolKeys.of(pool.toString(), "pool");
@@ -164,7 +163,7 @@ class ValkeyFailoverIT {
         @BeforeEach
         void open() {
             await().atMost(TIMEOUT).until(redis::isUp);
-            secondWave = redisClock.now().get();
+            secondWave = TestClock.now();
             lotteries.create(pool);
             holdDrawFor(WINDOW);
             pools.open(new PoolTerms(pool, UNITS, 1, false, 0, secondWave.minus(WINDOW), null));
@@ -195,7 +194,7 @@ class ValkeyFailoverIT {
             holdDrawFor(Duration.ZERO);
             await().atMost(TIMEOUT)
                     .until(() -> pools.taken(pool) >= admitted.size() + withLots.size());
-            TestPools.crowd(TestPools.people(UNITS), it -> enter(it, null, Instant.now()));
+            TestPools.crowd(TestPools.people(UNITS), it -> enter(it, null, TestClock.now()));
 
             var stored = admissions.admitted(pool, 0, Integer.MAX_VALUE);
             withLots.sort(Comparator.comparing(person -> lotteries.lotOf(pool, person)));

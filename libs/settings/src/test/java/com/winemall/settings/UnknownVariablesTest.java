@@ -66,7 +66,7 @@ class UnknownVariablesTest {
                 "WINEMALL_FULFILMENT_STORES_12_NAME_KO",
                 "WINEMALL_LOGIN_PROVIDERS_GOOGLE_CLIENTSECRET",
                 "WINEMALL_TRACKING_CARRIERS_DHL_NAMES_0",
-                "WINEMALL_TIMEOUTS_PAYMENT",
+                "WINEMALL_REQUESTSATONCEMAX_PAYMENT",
                 "WINEMALL_TAG",
                 "SPRING_ANYTHING"
             })

@@ -10,7 +10,7 @@ import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.pool.Attempt.Wait;
 import com.winemall.firstcome.pool.Entry;
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolState;
@@ -88,7 +88,7 @@ public class AdmissionService {
             JdbcAdmissions admissions,
             DirtyPools dirtyPools,
             FreshIds ids,
-            FirstComeSettings settings) {
+            FirstComeLimits limits) {
         this.lots = lots;
         this.watermarks = watermarks;
         this.scripts = scripts;
@@ -98,10 +98,10 @@ public class AdmissionService {
         this.admissions = admissions;
         this.dirtyPools = dirtyPools;
         this.ids = ids;
-        this.timeout = settings.timeout();
+        this.timeout = limits.timeout();
         this.absentPools =
                 Caffeine.newBuilder()
-                        .expireAfterWrite(settings.reconcileInterval())
+                        .expireAfterWrite(limits.reconcileInterval())
                         .maximumSize(POOLS_CACHED_MAX)
                         .build();
     }

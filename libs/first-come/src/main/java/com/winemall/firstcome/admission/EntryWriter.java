@@ -4,7 +4,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Entry;
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
@@ -80,7 +80,7 @@ public class EntryWriter implements CommitOwner {
             Clock clock,
             DirtyPools dirtyPools,
             TransactionOperations transaction,
-            FirstComeSettings settings) {
+            FirstComeLimits limits) {
         this.lots = lots;
         this.pools = pools;
         this.admissions = admissions;
@@ -94,7 +94,7 @@ public class EntryWriter implements CommitOwner {
                         "write-entries",
                         transaction,
                         this::writeBatch,
-                        settings.batchMax(),
+                        limits.batchMax(),
                         LINGER,
                         QUEUED_REQUESTS_MAX);
     }

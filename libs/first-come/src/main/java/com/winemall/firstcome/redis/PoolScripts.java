@@ -5,7 +5,7 @@ import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Entry;
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LastGiven;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolRow;
@@ -66,10 +66,10 @@ public class PoolScripts {
 
     private final Duration takeoverDelay;
 
-    public PoolScripts(Redis redis, FreshIds ids, FirstComeSettings settings) {
+    public PoolScripts(Redis redis, FreshIds ids, FirstComeLimits limits) {
         this.redis = redis;
         this.writer = ids.next().toString();
-        this.takeoverDelay = settings.takeoverDelay();
+        this.takeoverDelay = limits.takeoverDelay();
     }
 
     /// @param watermark see [Watermarks#earliest]

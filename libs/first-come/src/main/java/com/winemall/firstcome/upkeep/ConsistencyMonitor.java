@@ -1,6 +1,6 @@
 package com.winemall.firstcome.upkeep;
 
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.redis.RedisPool;
@@ -30,12 +30,16 @@ public class ConsistencyMonitor {
 
     private static final Logger log = LoggerFactory.getLogger(ConsistencyMonitor.class);
 
+    public static final Duration AUDIT_INTERVAL = Duration.ofSeconds(5);
     public static final Duration FULL_AUDIT_INTERVAL = Duration.ofMinutes(1);
 
     private final PoolAudits audits;
     private final Pools pools;
     private final Clock clock;
-    private final FirstComeSettings settings;
+
+    /// How long Redis and PostgreSQL may differ. If an instance crashes after a commit, Redis does
+    /// not know of it until another instance has taken the entries over.
+    private final Duration driftAllowed;
 
     /// Since when each pool has differed.
     private final Map<UUID, Instant> drifted = new HashMap<>();
@@ -49,12 +53,12 @@ public class ConsistencyMonitor {
             PoolAudits audits,
             Pools pools,
             Clock clock,
-            FirstComeSettings settings,
+            FirstComeLimits limits,
             MeterRegistry meters) {
         this.audits = audits;
         this.pools = pools;
         this.clock = clock;
-        this.settings = settings;
+        this.driftAllowed = limits.takeoverDelay().multipliedBy(2).plus(AUDIT_INTERVAL);
         Gauge.builder("winemall.pool.drift", drift, AtomicLong::get)
                 .description("units by which Redis and PostgreSQL differ")
                 .register(meters);
@@ -66,7 +70,7 @@ public class ConsistencyMonitor {
     /// @param unsynced the pools with ended admissions that are not applied in Redis yet
     public void compare(List<PoolRow> rows, Map<UUID, RedisPool> inRedis, Set<UUID> unsynced) {
         var now = clock.instant();
-        if (now.isBefore(lastAudit.plus(settings.auditInterval()))) {
+        if (now.isBefore(lastAudit.plus(AUDIT_INTERVAL))) {
             return;
         }
         lastAudit = now;
@@ -97,7 +101,7 @@ public class ConsistencyMonitor {
         try {
             long units = comparison.getAsLong();
             var since = drifted.getOrDefault(id, lastAudit);
-            boolean isLasting = !lastAudit.isBefore(since.plus(settings.driftAllowed()));
+            boolean isLasting = !lastAudit.isBefore(since.plus(driftAllowed));
             if (units > 0 && isLasting) {
                 units = audits.driftWhileLocked(id);
             }

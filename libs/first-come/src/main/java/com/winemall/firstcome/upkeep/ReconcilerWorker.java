@@ -1,7 +1,7 @@
 package com.winemall.firstcome.upkeep;
 
 import com.winemall.firstcome.admission.DirtyPools;
-import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
@@ -40,7 +40,7 @@ public class ReconcilerWorker extends Worker {
             Pools pools,
             ConsistencyMonitor monitor,
             Clock clock,
-            FirstComeSettings settings) {
+            FirstComeLimits limits) {
         super("reconcile-pools");
         this.dirtyPools = dirtyPools;
         this.rows = rows;
@@ -50,7 +50,7 @@ public class ReconcilerWorker extends Worker {
         this.pools = pools;
         this.monitor = monitor;
         this.clock = clock;
-        this.interval = settings.reconcileInterval();
+        this.interval = limits.reconcileInterval();
     }
 
     /// Starts after the group commits that it uses, and stops before them.
