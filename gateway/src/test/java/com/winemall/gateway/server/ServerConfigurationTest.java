@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
-import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -17,17 +15,23 @@ class ServerConfigurationTest {
     private static final int CONNECTIONS = 40;
 
     @Test
-    void all_waiting_connections_are_accepted_in_one_round_of_the_event_loop() throws IOException {
-        var paused = HttpServer.create().host("127.0.0.1").option(ChannelOption.AUTO_READ, false);
-        var server = new ServerConfiguration().promptAccepting().apply(paused).bindNow();
+    void all_waiting_connections_are_accepted_in_one_round_of_the_event_loop() {
+        var local = HttpServer.create().host("127.0.0.1");
+        var server = new ServerConfiguration().promptAccepting().apply(local).bindNow();
         try {
             var firstRound = new FirstRound();
-            server.channel().pipeline().addFirst(firstRound);
-            for (int i = 0; i < CONNECTIONS; i++) {
-                new Socket(server.host(), server.port()).close();
-            }
 
-            server.channel().config().setAutoRead(true);
+            // The event loop accepts nothing while it makes the connections itself.
+            server.channel()
+                    .eventLoop()
+                    .submit(() -> {
+                        server.channel().pipeline().addFirst(firstRound);
+                        for (int i = 0; i < CONNECTIONS; i++) {
+                            new Socket(server.host(), server.port()).close();
+                        }
+                        return null;
+                    })
+                    .syncUninterruptibly();
 
             assertThat(firstRound.total)
                     .succeedsWithin(Duration.ofSeconds(30))
