@@ -1,5 +1,6 @@
 package com.winemall.notification;
 
+import static com.winemall.notification.Neighbours.SES;
 import static org.awaitility.Awaitility.await;
 
 import com.github.f4b6a3.uuid.UuidCreator;
@@ -15,20 +16,17 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
 import com.winemall.test.AddedColumns;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -36,28 +34,18 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Messages are handled, mails are sent and requests answered while a newer version's migration
 /// adds columns.
+@NotificationTest
+// The next test gets a database that this one has not changed.
 @DirtiesContext
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "winemall.mail.per-second=1000",
-            "winemall.mail.unsubscribe.secret=a secret that is long enough for a test",
-            "winemall.mail.ses.access-key=key",
-            "winemall.mail.ses.secret-key=secret"
-        })
 @Tag("nightly")
 class AddedColumnsIT {
 
     private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
-    private static final SesServer SES = new SesServer();
 
     private final DataSource database;
     private final JdbcClient jdbc;
@@ -80,16 +68,6 @@ class AddedColumnsIT {
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
     }
 
-    @DynamicPropertySource
-    static void ses(DynamicPropertyRegistry properties) {
-        properties.add("winemall.mail.ses.endpoint", SES::uri);
-    }
-
-    @AfterAll
-    static void close() {
-        SES.close();
-    }
-
     @Test
     void nothing_fails_while_columns_are_added() {
         AddedColumns.assertHarmless(database, this::loseAWineThatComesBack);
@@ -100,7 +78,7 @@ class AddedColumnsIT {
         var order = new OrderId(newId());
         var product = new ProductId(newId());
         var address = customer + "@example.com";
-        var now = Instant.now();
+        var now = TestClock.now();
         receive(
                 "customer",
                 new CustomerRegistered(customer, 1, address, "Jane", "en", now, CONFIRMED));
@@ -141,7 +119,7 @@ class AddedColumnsIT {
     @SuppressWarnings("unchecked")
     private <M extends Message> void receive(String consumer, M message) {
         var listener = (PollListener<M>) listeners.get(consumer);
-        var received = new Received<>(newId().toString(), message, Instant.now(), null);
+        var received = new Received<>(newId().toString(), message, TestClock.now(), null);
         transaction.executeWithoutResult(_ -> listener.onPoll(List.of(received)));
     }
 

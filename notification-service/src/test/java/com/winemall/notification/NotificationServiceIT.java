@@ -1,5 +1,12 @@
 package com.winemall.notification;
 
+import static com.winemall.notification.Neighbours.COUPONS;
+import static com.winemall.notification.Neighbours.LINKS;
+import static com.winemall.notification.Neighbours.ORDERS;
+import static com.winemall.notification.Neighbours.OUTCOMES;
+import static com.winemall.notification.Neighbours.QUEUES;
+import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.Neighbours.USERS;
 import static com.winemall.test.TestTokens.admin;
 import static com.winemall.test.TestTokens.customer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +29,6 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.WayToPay;
-import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
@@ -39,7 +45,6 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
-import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -50,7 +55,6 @@ import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.Membership;
-import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -63,27 +67,29 @@ import com.winemall.notification.mail.MailPriority;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.provider.ses.SesServer.Answer;
+import com.winemall.notification.sending.MailSending;
 import com.winemall.notification.webhook.Receiver;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.LinkTokens;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.BadRecords;
 import com.winemall.test.OtherVersions;
-import com.winemall.test.ServiceTest;
 import com.winemall.test.StoredText;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,27 +103,12 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.test.web.servlet.client.StatusAssertions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-// Stops the service before its backends stop with the JVM.
-@DirtiesContext
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "winemall.shop.url=https://shop.winemall.test",
-            "winemall.mail.per-second=1000",
-            "winemall.webhooks.private-networks=127.0.0.0/8",
-            "winemall.mail.unsubscribe.secret=a secret that is long enough for a test",
-            "winemall.mail.ses.access-key=key",
-            "winemall.mail.ses.secret-key=secret"
-        })
+@NotificationTest
 @Tag("slow")
 class NotificationServiceIT {
 
@@ -129,20 +120,13 @@ class NotificationServiceIT {
                             new MockEnvironment()
                                     .withProperty(ServiceKeys.PROPERTY, TestTokens.SERVICE_KEY)));
     private static final String SEALED = LINK_TOKENS.seal(new Secret("one-time"));
-    private static final SesServer SES = new SesServer();
-    private static final TestTopic<UserEvent> USERS = TestTopic.open(Topics.USER_EVENTS);
-    private static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
-    private static final TestTopic<OrderEvent> ORDERS = TestTopic.open(Topics.ORDER_EVENTS);
-    private static final TestTopic<CouponEvent> COUPONS = TestTopic.open(Topics.COUPON_EVENTS);
-    private static final TestTopic<QueueEvent> QUEUES = TestTopic.open(Topics.ORDER_QUEUES);
-    private static final TestTopic<OrderOutcome> DEAD =
-            TestTopic.openDeadLetters(Topics.ORDER_OUTCOMES, "mail");
 
     /// Five past two in the afternoon in Seoul.
     private static final Instant DUE = Instant.parse("2026-03-05T05:05:37Z");
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
+    private final MailSending sending;
     private final Environment service;
 
     /// Each test has a customer of its own, whom nothing else is sent to.
@@ -150,26 +134,14 @@ class NotificationServiceIT {
 
     private final String address = customer + "@example.com";
     private final OrderId order = newOrder();
+    private final String admin = admin(customer);
 
-    NotificationServiceIT(@LocalServerPort int port, JdbcClient jdbc, Environment service) {
+    NotificationServiceIT(
+            @LocalServerPort int port, JdbcClient jdbc, Environment service, MailSending sending) {
+        this.sending = sending;
         this.jdbc = jdbc;
         this.service = service;
         http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
-    }
-
-    @DynamicPropertySource
-    static void ses(DynamicPropertyRegistry properties) {
-        properties.add("winemall.mail.ses.endpoint", SES::uri);
-    }
-
-    @AfterAll
-    static void close() {
-        USERS.close();
-        OUTCOMES.close();
-        ORDERS.close();
-        COUPONS.close();
-        QUEUES.close();
-        DEAD.close();
     }
 
     /// Older and newer versions of the other services run at the same time during an update.
@@ -197,7 +169,7 @@ class NotificationServiceIT {
         ORDERS.send(
                 new OrderEvent.OrderPaid(order, 5, customer, 1, 1_000, DUE, purchase(1, 1_000)));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(
                         jdbc.sql("select kind from mail where cause = :order")
                                 .param("order", order.toString())
@@ -311,7 +283,7 @@ class NotificationServiceIT {
             ORDERS.send(event);
         }
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
         assertThat(SES.mailsTo(address))
                 .extracting(mail -> mail.text().contains("KP-2"))
@@ -342,7 +314,7 @@ class NotificationServiceIT {
         List.of(own, own, new AddressChanged(order, 7, customer, true, DUE, "2 Sejong-daero"))
                 .forEach(ORDERS::send);
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
         assertThat(SES.mailsTo(address))
                 .extracting(
@@ -355,7 +327,7 @@ class NotificationServiceIT {
     void a_customer_who_does_not_collect_an_order_gets_a_reminder_and_the_reason() {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul", "서울");
-        var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
+        var collectBy = TestClock.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "012345", text, text, text, collectBy, DUE, false));
@@ -366,7 +338,7 @@ class NotificationServiceIT {
         ORDERS.send(new OrderCancelRequested(order, 7, CancelReason.OVERDUE, null, DUE, null));
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address).getLast().text()).contains("You did not pick it up by");
         awaitListed(order, "WITHDRAWN");
     }
@@ -375,7 +347,7 @@ class NotificationServiceIT {
     void a_store_that_moves_is_named_in_a_mail_and_in_the_reminder(@Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul");
-        var collectBy = Instant.now().plus(Duration.ofDays(14));
+        var collectBy = TestClock.now().plus(Duration.ofDays(14));
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
@@ -385,7 +357,7 @@ class NotificationServiceIT {
                 new OrderEvent.StoreMoved(
                         order, 7, customer, text, LocalizedText.of("2 Eulji-ro"), text, DUE));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address).getLast().text()).contains("Address: 2 Eulji-ro");
         assertThat(
                         database.sql(
@@ -401,7 +373,7 @@ class NotificationServiceIT {
             @Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul", "서울");
-        var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
+        var collectBy = TestClock.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
@@ -412,7 +384,7 @@ class NotificationServiceIT {
                 new OrderReady(
                         order, 8, customer, "222222", text, text, text, collectBy, DUE, false));
 
-        await().until(() -> SES.mailsTo(address).size() == 3);
+        sending.await().until(() -> SES.mailsTo(address).size() == 3);
         assertThat(SES.mailsTo(address))
                 .anyMatch(mail -> mail.text().contains("no longer valid"))
                 .anyMatch(mail -> mail.text().contains("222222"));
@@ -439,9 +411,10 @@ class NotificationServiceIT {
                                 order, 8, customer, line, true, "It was opened.", DUE))
                 .forEach(ORDERS::send);
 
-        await().until(() ->
-                SES.mailsTo(address).stream()
-                        .anyMatch(mail -> mail.text().contains("It was opened.")));
+        sending.await()
+                .until(() ->
+                        SES.mailsTo(address).stream()
+                                .anyMatch(mail -> mail.text().contains("It was opened.")));
         assertThat(list("?orderId=" + order).findValuesAsString("kind"))
                 .containsExactlyInAnyOrder(
                         "WITHDRAWAL_CONFIRMED", "WITHDRAWAL_CONFIRMED", "WITHDRAWAL_ENDED");
@@ -451,8 +424,8 @@ class NotificationServiceIT {
     void more_time_to_collect_is_a_mail_and_moves_the_deadline_in_later_mails() {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul", "서울");
-        var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
-        var later = Instant.parse("2036-03-05T05:05:00Z");
+        var collectBy = TestClock.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
+        var later = Instant.parse("2096-03-05T05:05:00Z");
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "012345", text, text, text, collectBy, DUE, false));
@@ -460,13 +433,13 @@ class NotificationServiceIT {
 
         ORDERS.send(
                 new OrderReady(order, 7, customer, "012345", text, text, text, later, DUE, true));
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
 
-        await().until(() -> SES.mailsTo(address).size() == 3);
-        assertThat(SES.mailsTo(address).get(1).text()).contains("more time", "5 March 2036");
+        sending.await().until(() -> SES.mailsTo(address).size() == 3);
+        assertThat(SES.mailsTo(address).get(1).text()).contains("more time", "5 March 2096");
         assertThat(SES.mailsTo(address).get(2).text())
-                .contains("did not pick it up by Wednesday, 5 March 2036");
+                .contains("did not pick it up by Monday, 5 March 2096");
     }
 
     @Test
@@ -498,7 +471,7 @@ class NotificationServiceIT {
 
         var paid =
                 new OrderEvent.OrderPaid(
-                        order, 5, customer, 2, 170_000, Instant.now(), purchase(2, 170_000));
+                        order, 5, customer, 2, 170_000, TestClock.now(), purchase(2, 170_000));
         var paidBefore =
                 new OrderEvent.OrderPaid(
                         newOrder(), 5, customer, 1, 1_000, DUE, purchase(1, 1_000));
@@ -506,12 +479,13 @@ class NotificationServiceIT {
         ORDERS.send(paid);
         ORDERS.send(paid);
         ORDERS.sendAfter(paid, paidBefore);
-        await().until(() -> !SES.mailsTo(cellar).isEmpty() && SES.mailsTo(address).size() == 2);
+        sending.await()
+                .until(() -> !SES.mailsTo(cellar).isEmpty() && SES.mailsTo(address).size() == 2);
         setRecipients("[]").isOk();
         ORDERS.send(
                 new OrderEvent.OrderPaid(
-                        newOrder(), 5, customer, 1, 1_000, Instant.now(), purchase(1, 1_000)));
-        await().until(() -> SES.mailsTo(address).size() == 3);
+                        newOrder(), 5, customer, 1, 1_000, TestClock.now(), purchase(1, 1_000)));
+        sending.await().until(() -> SES.mailsTo(address).size() == 3);
 
         assertThat(SES.mailsTo(cellar).getFirst().text()).contains(order.number());
         assertThat(
@@ -525,11 +499,9 @@ class NotificationServiceIT {
     void a_member_is_told_about_a_new_passkey() {
         USERS.send(registered("Jane", "en"));
         awaitVersion(1);
-        try (var links = TestTopic.open(Topics.USER_LINKS)) {
-            links.send(new LinkRequest.PasskeyAdded(customer, 1, Instant.now()));
-        }
+        LINKS.send(new LinkRequest.PasskeyAdded(customer, 1, TestClock.now()));
 
-        await().until(() -> !SES.mailsTo(address).isEmpty());
+        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
 
         assertThat(SES.mailsTo(address).getFirst().subject())
                 .endsWith("A passkey was added to your account");
@@ -537,13 +509,11 @@ class NotificationServiceIT {
 
     @Test
     void the_invitation_to_a_group_has_its_link_and_waits_like_an_announcement() {
-        try (var links = TestTopic.open(Topics.USER_LINKS)) {
-            links.send(
-                    new LinkRequest.AccountClaimRequested(
-                            customer, 1, address, "en", SEALED, true, Instant.now()));
-        }
+        LINKS.send(
+                new LinkRequest.AccountClaimRequested(
+                        customer, 1, address, "en", SEALED, true, TestClock.now()));
 
-        await().until(() -> !SES.mailsTo(address).isEmpty());
+        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
 
         assertThat(SES.mailsTo(address).getFirst().text())
                 .contains("/claim?token=")
@@ -556,20 +526,18 @@ class NotificationServiceIT {
     @Test
     void a_link_that_arrives_after_its_account_was_deleted_stores_no_address() {
         var other = new CustomerId(UuidCreator.getTimeOrderedEpoch());
-        USERS.send(new CustomerLeft(customer, 2, Instant.now()));
+        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
         awaitVersion(2);
         var late =
                 new EmailConfirmationRequested(
-                        customer, 1, address, null, "en", SEALED, Instant.now());
-        try (var links = TestTopic.open(Topics.USER_LINKS)) {
-            links.send(late);
-            links.sendAfter(
-                    late,
-                    new LinkRequest.PasswordResetRequested(
-                            other, 1, "other." + address, "en", SEALED, Instant.now()));
-        }
+                        customer, 1, address, null, "en", SEALED, TestClock.now());
+        LINKS.send(late);
+        LINKS.sendAfter(
+                late,
+                new LinkRequest.PasswordResetRequested(
+                        other, 1, "other." + address, "en", SEALED, TestClock.now()));
 
-        await().until(() -> !SES.mailsTo("other." + address).isEmpty());
+        sending.await().until(() -> !SES.mailsTo("other." + address).isEmpty());
 
         assertThat(
                         jdbc.sql("select count(*) from mail where address = ?")
@@ -582,7 +550,7 @@ class NotificationServiceIT {
     @Test
     void a_message_that_is_older_than_the_mails_that_are_kept_writes_none() {
         var old = completed(newOrder());
-        var sentAt = Instant.now().minus(Duration.ofDays(181)).toString();
+        var sentAt = TestClock.now().minus(Duration.ofDays(181)).toString();
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.sendRaw(
@@ -629,7 +597,7 @@ class NotificationServiceIT {
             callAsAdmin(HttpMethod.POST, path + "/deliveries/" + call.id() + "/resend", "", 202);
             await().until(() -> receiver.calls.size() == 3);
 
-            assertThat(call.isSignedWith(secret, Clock.systemUTC())).isTrue();
+            assertThat(call.isSignedWith(secret, TestClock.RUNNING)).isTrue();
             assertThat(call.body()).contains("order.accepted", order.toString());
             assertThat(JSON.readTree(call.body()).get("data").propertyNames())
                     .containsExactly("orderId", "orderNumber");
@@ -650,7 +618,7 @@ class NotificationServiceIT {
         return JSON.readTree(
                 http.method(method)
                         .uri(path)
-                        .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                        .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                         .contentType(MediaType.APPLICATION_JSON)
                         .body(body)
                         .exchange()
@@ -664,7 +632,7 @@ class NotificationServiceIT {
     private StatusAssertions setRecipients(String addresses) {
         return http.put()
                 .uri("/api/notifications/new-order-recipients")
-                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                 .contentType(MediaType.APPLICATION_JSON)
                 .body("{\"addresses\":" + addresses + "}")
                 .exchange()
@@ -675,7 +643,7 @@ class NotificationServiceIT {
     void a_test_mail_is_sent_like_any_other_and_the_checklist_learns_of_it() {
         http.post()
                 .uri("/api/opening/mail")
-                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(Map.of("address", address, "language", "EN"))
                 .exchange()
@@ -701,7 +669,7 @@ class NotificationServiceIT {
         OUTCOMES.send("same", completed(order));
         OUTCOMES.send(completed(other));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(1);
         assertThat(SES.mailsTo(address))
                 .extracting(mail -> mail.text().contains(order.toString()))
@@ -714,13 +682,13 @@ class NotificationServiceIT {
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", locale));
 
-        COUPONS.send(new CouponQueued(campaign, customer, 8, 3, null, Instant.now()));
+        COUPONS.send(new CouponQueued(campaign, customer, 8, 3, null, TestClock.now()));
         COUPONS.send(assigned(campaign, 9, "01AB-34CD-56EF-78GH", true));
         COUPONS.send(assigned(campaign, 9, "01AB-34CD-56EF-78GH", true));
         COUPONS.send(assigned(campaign, 11, "11AB-34CD-56EF-78GH", false));
         COUPONS.send(assigned(campaign, 13, "21AB-34CD-56EF-78GH", true));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::text))
                 .anyMatch(text -> text.contains("01AB-34CD-56EF-78GH"))
                 .anyMatch(text -> text.contains("21AB-34CD-56EF-78GH"))
@@ -756,7 +724,7 @@ class NotificationServiceIT {
         OUTCOMES.send(completed(order));
         awaitListed(order, "WAITING_FOR_ADDRESS");
 
-        USERS.send(new CustomerLeft(customer, 2, Instant.now()));
+        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
         var dropped = awaitListed(order, "RECIPIENT_LEFT");
         // News from before they left change nothing, and neither do later orders.
         var later = newOrder();
@@ -771,7 +739,7 @@ class NotificationServiceIT {
 
     @Test
     void a_consent_and_its_withdrawal_are_each_confirmed_once() {
-        var given = new AdvertisingDecision(true, Instant.now(), false, "token-of-jane");
+        var given = new AdvertisingDecision(true, TestClock.now(), false, "token-of-jane");
         USERS.send(changed(1, false, given));
         USERS.send(changed(2, false, given));
 
@@ -783,34 +751,39 @@ class NotificationServiceIT {
                 changed(
                         3,
                         false,
-                        new AdvertisingDecision(false, Instant.now(), false, "token-of-jane")));
+                        new AdvertisingDecision(false, TestClock.now(), false, "token-of-jane")));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(mailsOfCustomer()).containsExactly("CONSENT_GIVEN", "CONSENT_WITHDRAWN");
     }
 
     @Test
     void an_imported_consent_sends_nothing_until_its_renewal_is_due(
             @Autowired ConsentRenewals renewals) {
+        // A renewal is due three days before every second anniversary.
+        var consentAt =
+                TestClock.now()
+                        .atZone(ZoneId.of("Asia/Seoul"))
+                        .plusDays(3)
+                        .plusHours(1)
+                        .minusYears(8);
         USERS.send(
                 changed(
                         1,
                         true,
-                        new AdvertisingDecision(
-                                true, Instant.parse("2020-03-01T03:00:00Z"), true, "imported")));
+                        new AdvertisingDecision(true, consentAt.toInstant(), true, "imported")));
         awaitVersion(1);
         renewals.writeDueMails();
         assertThat(mailsOfCustomer()).isEmpty();
 
-        jdbc.sql(
-                        "update customer set consent_renewal_at = now() - interval '1 minute' where id = ?")
-                .param(customer.value())
-                .update();
-        renewals.writeDueMails();
+        TestClock.RUNNING.advance(Duration.ofHours(1));
         renewals.writeDueMails();
 
         assertThat(awaitMail().text())
-                .contains("1 March 2020", "/api/advertising/unsubscribe?token=imported")
+                .contains(
+                        consentAt.format(
+                                DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH)),
+                        "/api/advertising/unsubscribe?token=imported")
                 .contains("/claim?customer=" + customer);
         assertThat(mailsOfCustomer()).containsExactly("CONSENT_RENEWAL");
     }
@@ -852,7 +825,7 @@ class NotificationServiceIT {
                 address,
                 "Jane",
                 "en",
-                Instant.now(),
+                TestClock.now(),
                 new Membership(groups, unclaimed, false, decision));
     }
 
@@ -875,12 +848,12 @@ class NotificationServiceIT {
     void an_older_version_of_a_customer_is_ignored() {
         USERS.send(
                 new CustomerChanged(
-                        customer, 5, address, "New Name", "en", Instant.now(), CONFIRMED));
+                        customer, 5, address, "New Name", "en", TestClock.now(), CONFIRMED));
         USERS.send(registered("Old Name", "ko"));
-        USERS.send(new CustomerBecameVip(customer, 7, order, Instant.now()));
+        USERS.send(new CustomerBecameVip(customer, 7, order, TestClock.now()));
         USERS.send(
                 new CustomerChanged(
-                        customer, 6, address, "Newest Name", "en", Instant.now(), CONFIRMED));
+                        customer, 6, address, "Newest Name", "en", TestClock.now(), CONFIRMED));
 
         awaitVersion(6);
         OUTCOMES.send(completed(order));
@@ -895,11 +868,11 @@ class NotificationServiceIT {
     void a_new_vip_gets_one_mail() {
         USERS.send(registered("Jane", "en"));
 
-        USERS.send("same", new CustomerBecameVip(customer, 2, order, Instant.now()));
-        USERS.send("same", new CustomerBecameVip(customer, 2, order, Instant.now()));
+        USERS.send("same", new CustomerBecameVip(customer, 2, order, TestClock.now()));
+        USERS.send("same", new CustomerBecameVip(customer, 2, order, TestClock.now()));
         OUTCOMES.send(completed(order));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address))
                 .extracting(mail -> mail.subject())
                 .containsOnlyOnce("[Test Cellar] You are now a VIP member");
@@ -910,14 +883,13 @@ class NotificationServiceIT {
         var previous = "previous-" + address;
         var request =
                 new EmailConfirmationRequested(
-                        customer, 1, address, previous, "en", SEALED, Instant.now());
+                        customer, 1, address, previous, "en", SEALED, TestClock.now());
 
-        try (var links = TestTopic.open(Topics.USER_LINKS)) {
-            links.send("same", request);
-            links.send("same", request);
-        }
+        LINKS.send("same", request);
+        LINKS.send("same", request);
 
-        await().until(() -> !SES.mailsTo(address).isEmpty() && !SES.mailsTo(previous).isEmpty());
+        sending.await()
+                .until(() -> !SES.mailsTo(address).isEmpty() && !SES.mailsTo(previous).isEmpty());
         assertThat(SES.mailsTo(address))
                 .singleElement()
                 .satisfies(mail -> assertThat(mail.text()).contains("/confirm?token=one-time\n"));
@@ -930,7 +902,7 @@ class NotificationServiceIT {
     @Test
     void a_customer_of_an_allocation_gets_each_mail_once_and_no_reminder_after_the_end() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
-        var now = Instant.now();
+        var now = TestClock.now();
         var end = Instant.parse("2099-12-04T09:00:00Z");
         USERS.send(registered("Jane", "en"));
 
@@ -1025,7 +997,7 @@ class NotificationServiceIT {
         QUEUES.send(new QueueEvent.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
         QUEUES.send(new QueueEvent.WishNotGranted(event, customer, 5, "Spring", now, null));
 
-        await().until(() -> SES.mailsTo(address).size() >= 5);
+        sending.await().until(() -> SES.mailsTo(address).size() >= 5);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
                         "[Test Cellar] 3 bottles are yours: Spring",
@@ -1048,14 +1020,16 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
         QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE, null));
         QUEUES.send(new SaleCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE, null));
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
 
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE, null));
         QUEUES.send(new QueueJoined(calledOff, customer, 3, "Night", 5, DUE, null));
         QUEUES.send(new QueueJoined(event, customer, 8, "Evening", 5, DUE, null));
 
-        await().until(() ->
-                SES.mailsTo(address).stream().anyMatch(mail -> mail.subject().endsWith("Evening")));
+        sending.await()
+                .until(() ->
+                        SES.mailsTo(address).stream()
+                                .anyMatch(mail -> mail.subject().endsWith("Evening")));
         assertThat(list("?status=WITHDRAWN&recipient=" + address).at("/page/totalElements").asInt())
                 .isEqualTo(2);
         assertThat(SES.mailsTo(address)).hasSize(3);
@@ -1065,7 +1039,7 @@ class NotificationServiceIT {
     void a_customer_gets_one_mail_when_joining_a_queue_and_one_when_it_closes() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
-        var now = Instant.now();
+        var now = TestClock.now();
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.send(
@@ -1079,14 +1053,14 @@ class NotificationServiceIT {
         COUPONS.send(new CouponQueued(campaign, customer, 8, 9, "Spring", now));
         COUPONS.send(new CouponQueued(campaign, customer, 9, 8, null, now));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 10, "Spring", false, now));
-        await().until(() -> SES.mailsTo(address).size() >= 3);
+        sending.await().until(() -> SES.mailsTo(address).size() >= 3);
         QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now, null));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 11, "Spring", true, now));
-        await().until(() -> SES.mailsTo(address).size() >= 5);
+        sending.await().until(() -> SES.mailsTo(address).size() >= 5);
         QUEUES.send(new SaleCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
         QUEUES.send(new SaleCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
 
-        await().until(() -> SES.mailsTo(address).size() >= 6);
+        sending.await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
                         "[Test Cellar] The sale has been called off: Noon",
@@ -1099,14 +1073,16 @@ class NotificationServiceIT {
 
     @Test
     void other_outcomes_lead_to_no_mail() {
-        USERS.send(registered("Jane", "en"));
+        try (var dead = TestTopic.openDeadLetters(Topics.ORDER_OUTCOMES, "mail")) {
+            USERS.send(registered("Jane", "en"));
 
-        OUTCOMES.send(new OrderStockCommitted(order, 4, customer));
-        OUTCOMES.send(canceled(CancelReason.OPERATOR, List.of(), null));
+            OUTCOMES.send(new OrderStockCommitted(order, 4, customer));
+            OUTCOMES.send(canceled(CancelReason.OPERATOR, List.of(), null));
 
-        awaitMail();
-        assertThat(SES.requestsTo(address)).hasSize(1);
-        assertThat(DEAD.records()).noneMatch(email -> order.toString().equals(email.key()));
+            awaitMail();
+            assertThat(SES.requestsTo(address)).hasSize(1);
+            assertThat(dead.records()).noneMatch(email -> order.toString().equals(email.key()));
+        }
     }
 
     @Test
@@ -1115,6 +1091,10 @@ class NotificationServiceIT {
         SES.plan(address, Answer.THROTTLE, Answer.BREAK);
 
         OUTCOMES.send(completed(order));
+        await().until(() -> {
+            TestClock.RUNNING.advance(Duration.ofSeconds(1));
+            return !SES.mailsTo(address).isEmpty();
+        });
 
         var sent = awaitListed(order, "SENT");
         assertThat(sent.at("/attempts").asInt()).isEqualTo(3);
@@ -1133,13 +1113,13 @@ class NotificationServiceIT {
         assertThat(doubtful.at("/lastError").asString()).startsWith("SdkClientException: ");
         assertThat(list("?status=IN_DOUBT&size=100").toString()).contains(order.toString());
         // The gauge is refreshed every 15 seconds.
-        await().atMost(40, TimeUnit.SECONDS)
-                .untilAsserted(() ->
-                        assertThat(text("/actuator/prometheus"))
-                                .containsPattern(
-                                        "winemall_mail_doubtful_total\\{kind=\"ORDER_ACCEPTED\","
-                                                + "[^}]*} 1\\.0")
-                                .containsPattern("winemall_mail_in_doubt\\{[^}]*} 1\\.0"));
+        TestClock.RUNNING.advance(Duration.ofSeconds(15));
+        await().untilAsserted(() ->
+                assertThat(text("/actuator/prometheus"))
+                        .containsPattern(
+                                "winemall_mail_doubtful_total\\{kind=\"ORDER_ACCEPTED\","
+                                        + "[^}]*} 1\\.0")
+                        .containsPattern("winemall_mail_in_doubt\\{[^}]*} 1\\.0"));
         assertThat(SES.requestsTo(address)).hasSize(1);
         assertThat(failingChecks()).isEmpty();
 
@@ -1180,7 +1160,7 @@ class NotificationServiceIT {
         assertThat(get("/api/notifications/" + id + "/text").at("/text").asString())
                 .isEqualTo(SES.mailsTo(address).getFirst().text());
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         awaitListed(order, "SENT");
         assertThat(failingChecks()).isEmpty();
     }
@@ -1214,7 +1194,7 @@ class NotificationServiceIT {
         OUTCOMES.send(completed(order));
         awaitListed(order, "SENT");
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.mailsTo(address).size() == 2);
         await().until(() -> list(byRecipient("&status=SENT")).at("/content").size() == 2);
 
         var first = list(byRecipient("&page=0&size=1"));
@@ -1235,7 +1215,7 @@ class NotificationServiceIT {
     void an_invalid_search_is_refused(String query) {
         http.get()
                 .uri("/api/notifications" + query)
-                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                 .exchange()
                 .expectStatus()
                 .isBadRequest()
@@ -1258,7 +1238,7 @@ class NotificationServiceIT {
 
     @Test
     void a_direct_payment_has_one_reminder_for_its_last_choice_until_the_order_ends() {
-        var now = Instant.now();
+        var now = TestClock.now();
         var due = now.plus(Duration.ofDays(3));
         var store = LocalizedText.of("Haeundae");
         var transfer =
@@ -1299,10 +1279,11 @@ class NotificationServiceIT {
         OUTCOMES.send(canceled(CancelReason.PAYMENT_TIMEOUT, List.of(), null));
 
         await().until(this::unsentAboutOrder, List::isEmpty);
-        await().untilAsserted(() ->
-                assertThat(SES.mailsTo(address))
-                        .hasSize(3)
-                        .anyMatch(it -> it.text().contains("Pick-up code: 012345")));
+        sending.await()
+                .untilAsserted(() ->
+                        assertThat(SES.mailsTo(address))
+                                .hasSize(3)
+                                .anyMatch(it -> it.text().contains("Pick-up code: 012345")));
     }
 
     private List<String> unsentAboutOrder() {
@@ -1348,14 +1329,14 @@ class NotificationServiceIT {
     }
 
     private SesServer.Request awaitMail() {
-        await().atMost(20, TimeUnit.SECONDS).until(() -> !SES.mailsTo(address).isEmpty());
+        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
         return SES.mailsTo(address).getFirst();
     }
 
     private JsonNode awaitListed(OrderId wanted, String status) {
         var query = "?orderId=" + wanted + "&status=" + status;
-        await("a mail that is " + status)
-                .atMost(20, TimeUnit.SECONDS)
+        sending.await()
+                .alias("a mail that is " + status)
                 .until(() -> list(query).at("/content").size() == 1);
         return list(query).at("/content/0");
     }
@@ -1370,7 +1351,7 @@ class NotificationServiceIT {
 
     @Test
     void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled() {
-        try (var records = new BadRecords(service, admin(customer))) {
+        try (var records = new BadRecords(service, admin)) {
             records.assertDeadLettersOnEveryTopic(
                     Map.of(
                             Topics.USER_LINKS.name(),
@@ -1395,7 +1376,7 @@ class NotificationServiceIT {
 
     @Test
     void a_dead_letter_can_be_redriven_when_its_cause_is_gone() {
-        try (var records = new BadRecords(service, admin(customer))) {
+        try (var records = new BadRecords(service, admin)) {
             records.assertRedrivenAfterRepair(
                     Topics.USER_EVENTS.name(),
                     registered("Anna", "en"),
@@ -1429,7 +1410,7 @@ class NotificationServiceIT {
     private String text(String path) {
         return http.get()
                 .uri(path)
-                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                 .exchange()
                 .expectStatus()
                 .isOk()
@@ -1441,7 +1422,7 @@ class NotificationServiceIT {
     private RestTestClient.BodyContentSpec resend(String id, int status) {
         return http.post()
                 .uri("/api/notifications/" + id + "/resend")
-                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                 .exchange()
                 .expectStatus()
                 .isEqualTo(status)
@@ -1449,7 +1430,8 @@ class NotificationServiceIT {
     }
 
     private CustomerRegistered registered(String name, String locale) {
-        return new CustomerRegistered(customer, 1, address, name, locale, Instant.now(), CONFIRMED);
+        return new CustomerRegistered(
+                customer, 1, address, name, locale, TestClock.now(), CONFIRMED);
     }
 
     @Test
@@ -1462,7 +1444,7 @@ class NotificationServiceIT {
                                     .query(Integer.class)
                                     .single()
                             == 1);
-            var addressKnown = Instant.now();
+            var addressKnown = TestClock.now();
 
             USERS.send(
                     new CustomerRegistered(
@@ -1503,7 +1485,7 @@ class NotificationServiceIT {
 
     private CouponAssigned assigned(
             CampaignId campaign, long version, String code, boolean fromQueue) {
-        var now = Instant.now();
+        var now = TestClock.now();
         return new CouponAssigned(
                 campaign,
                 customer,

@@ -1,5 +1,7 @@
 package com.winemall.notification;
 
+import static com.winemall.notification.Neighbours.SERVICES;
+import static com.winemall.notification.Neighbours.SES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.http.HttpMethod.DELETE;
@@ -12,15 +14,14 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.CorrectionTimer;
-import com.winemall.notification.lookup.LookupServer;
 import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.reminder.ReminderTimer;
 import com.winemall.notification.reminder.RushGauges;
+import com.winemall.notification.sending.MailSending;
 import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.starter.calls.api.WineLookup;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.persistence.EntityManagerFactory;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,26 +46,20 @@ import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reminders of releases and announcements, from the request to the mail provider.
-// Stops the service before its backends stop with the JVM.
-@DirtiesContext
-@ServiceTest
+@NotificationTest
 @Tag("slow")
 class TellingCustomersIT {
 
-    private static final SesServer SES = new SesServer();
-    private static final LookupServer SHOP = new LookupServer();
     private static final String ADMIN = TestTokens.admin(SomeMails.newCustomer());
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
+    private final MailSending sending;
     private final ReminderTimer timer;
 
     /// Each test has a release, a wine and a group of its own.
@@ -73,9 +69,11 @@ class TellingCustomersIT {
     private final List<SaleLookup.Item> items =
             new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L)));
     private final UUID group = UUID.randomUUID();
-    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
 
-    TellingCustomersIT(@LocalServerPort int port, JdbcClient jdbc, ReminderTimer timer) {
+    TellingCustomersIT(
+            @LocalServerPort int port, JdbcClient jdbc, ReminderTimer timer, MailSending sending) {
+        this.sending = sending;
         this.jdbc = jdbc;
         this.timer = timer;
         // Spring would choose Apache's client, which repeats a request after a 503.
@@ -83,15 +81,6 @@ class TellingCustomersIT {
                 RestTestClient.bindToServer(new JdkClientHttpRequestFactory())
                         .baseUrl("http://127.0.0.1:" + port)
                         .build();
-    }
-
-    @DynamicPropertySource
-    static void settings(DynamicPropertyRegistry properties) {
-        properties.add("winemall.mail.ses.endpoint", SES::uri);
-        properties.add("winemall.mail.per-second", () -> 50);
-        properties.add("winemall.mail.unsubscribe.secret", () -> TestSettings.SECRET);
-        properties.add("winemall.services.order-service.address", SHOP::url);
-        properties.add("winemall.services.product-service.address", SHOP::url);
     }
 
     /// The tests run these timers themselves. A scheduled run could read a release before a test
@@ -108,11 +97,15 @@ class TellingCustomersIT {
 
     @BeforeEach
     void plan_a_release_for_tomorrow() {
-        SHOP.isDown = false;
-        SHOP.wines.put(
+        SERVICES.wines.put(
                 wine,
                 new WineLookup(wine, LocalizedText.of("Barolo", "바롤로"), 90_000, 1, 750, true, 5));
         opensIn(Duration.ofDays(1));
+    }
+
+    @AfterEach
+    void end_the_outage() {
+        SERVICES.isDown = false;
     }
 
     // Reminders.
@@ -127,7 +120,7 @@ class TellingCustomersIT {
     @Test
     void the_rush_is_reported_from_before_the_reminders_until_after_the_payments(
             @Autowired RushGauges gauges, @Autowired MeterRegistry meters) {
-        SHOP.sales.keySet().retainAll(List.of(release));
+        SERVICES.sales.keySet().retainAll(List.of(release));
         jdbc.sql("delete from expected_rush").update();
         assertRush(gauges, meters, 0, 0);
 
@@ -139,21 +132,21 @@ class TellingCustomersIT {
 
         opensIn(Duration.ofMinutes(-1));
         assertRush(gauges, meters, 1, 2);
-        SHOP.isDown = true;
+        SERVICES.isDown = true;
         assertRush(gauges, meters, 1, 2);
-        SHOP.isDown = false;
-        SHOP.sales.remove(release);
+        SERVICES.isDown = false;
+        SERVICES.sales.remove(release);
         timer.run();
         assertRush(gauges, meters, 1, 2);
 
-        jdbc.sql("update expected_rush set ends_at = ends_at - interval '15 minutes'").update();
+        TestClock.RUNNING.advance(Duration.ofMinutes(15));
         assertRush(gauges, meters, 0, 0);
     }
 
     @Test
     void an_offer_has_one_reminder_which_begins_with_the_wine_that_the_customer_waits_for() {
         var first = new ProductId(UUID.randomUUID());
-        SHOP.wines.put(
+        SERVICES.wines.put(
                 first, new WineLookup(first, LocalizedText.of("Chablis"), 40_000, 1, 750, true, 5));
         items.addFirst(new SaleLookup.Item(first, null));
         var customer = customer();
@@ -228,11 +221,11 @@ class TellingCustomersIT {
         var subscribed = customer();
         askForReminder(asked);
         subscribe(subscribed);
-        SHOP.isDown = true;
+        SERVICES.isDown = true;
         timer.run();
         assertThat(kindsTo(asked)).isEmpty();
 
-        SHOP.isDown = false;
+        SERVICES.isDown = false;
         store(now.plus(Duration.ofMinutes(10)), "The ship is late.");
         timer.run();
 
@@ -251,7 +244,7 @@ class TellingCustomersIT {
         var asked = customer();
         askForReminder(asked);
 
-        SHOP.sales.remove(release);
+        SERVICES.sales.remove(release);
         timer.run();
 
         assertThat(mail(asked, 1).subject()).endsWith("The sale has been called off: Barolo");
@@ -292,7 +285,7 @@ class TellingCustomersIT {
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         awaitEnd(path, "SENT");
-        SHOP.duringLookup.put(
+        SERVICES.duringLookup.put(
                 release,
                 () -> {
                     opensIn(Duration.ofDays(2));
@@ -334,7 +327,7 @@ class TellingCustomersIT {
                 ADMIN,
                 "{\"address\":\"%s@shop.test\",\"language\":\"EN\"}".formatted(group),
                 202);
-        await().until(() -> SES.mailsTo(group + "@shop.test").size() == 1);
+        sending.await().until(() -> SES.mailsTo(group + "@shop.test").size() == 1);
         assertThat(kindsTo(agreed)).isEmpty();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         var sent = awaitEnd(path, "SENT");
@@ -359,13 +352,13 @@ class TellingCustomersIT {
         members(2_500, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
-        await().atMost(Duration.ofSeconds(30)).until(() -> progress(path, "all_written"));
+        awaitProgress(path, "all_written");
 
         jdbc.sql(
                         "update announcement set written_until = null, all_written = false, due_at = now() where id = ?::uuid")
                 .param(idIn(path))
                 .update();
-        await().atMost(Duration.ofSeconds(30)).until(() -> progress(path, "all_written"));
+        awaitProgress(path, "all_written");
         call(DELETE, path + "/sending", ADMIN, null, 200);
 
         var stopped = awaitEnd(path, "STOPPED");
@@ -386,9 +379,7 @@ class TellingCustomersIT {
                 200);
 
         store(now, null, true);
-        jdbc.sql("update announcement set send_at = now(), due_at = now() where id = ?::uuid")
-                .param(idIn(path))
-                .update();
+        TestClock.RUNNING.advance(Duration.ofHours(1));
 
         assertThat(awaitEnd(path, "STOPPED").path("stopReason").asString())
                 .isEqualTo("NOTHING_TO_ANNOUNCE");
@@ -400,13 +391,13 @@ class TellingCustomersIT {
         members(900, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
-        await().until(() -> progress(path, "all_written"));
+        awaitProgress(path, "all_written");
 
-        SHOP.wines.put(
+        SERVICES.wines.put(
                 wine,
                 new WineLookup(
                         wine, LocalizedText.of("Barolo Riserva", null), 90_000, 1, 750, true, 5));
-        await().until(() -> progress(path, "content::text like '%Riserva%'"));
+        awaitProgress(path, "content::text like '%Riserva%'");
         assertThat(
                         jdbc.sql(
                                         "select count(*) from mail where cause = ? and facts::text like '%Riserva%'")
@@ -433,9 +424,7 @@ class TellingCustomersIT {
         call(PUT, path + "/sending", ADMIN, later, 200);
         var newcomer = members(1, true).getFirst();
         assertThat(progress(path, "due_at = send_at")).isTrue();
-        jdbc.sql("update announcement set send_at = now(), due_at = now() where id = ?::uuid")
-                .param(idIn(path))
-                .update();
+        TestClock.RUNNING.advance(Duration.ofHours(1));
 
         assertThat(mail(newcomer, 1).text()).contains("Sixty bottles.");
     }
@@ -478,15 +467,15 @@ class TellingCustomersIT {
                 "{\"sendAt\":\"%s\"}".formatted(now.plus(Duration.ofDays(9))),
                 400);
         call(PUT, path, ADMIN, wines.formatted("좋습니다", ids), 200);
-        SHOP.wines.put(
+        SERVICES.wines.put(
                 wine,
                 new WineLookup(wine, LocalizedText.of("Barolo", null), 90_000, 1, 750, false, 0));
         call(PUT, path + "/sending", ADMIN, "{}", 409);
-        SHOP.wines.put(
+        SERVICES.wines.put(
                 wine,
                 new WineLookup(wine, LocalizedText.of("Barolo", null), 90_000, 1, 750, true, 0));
         call(PUT, path + "/sending", ADMIN, "{}", 409);
-        SHOP.isDown = true;
+        SERVICES.isDown = true;
         call(PUT, path + "/sending", ADMIN, "{}", 503);
 
         assertThat(
@@ -544,7 +533,7 @@ class TellingCustomersIT {
     }
 
     private void store(Instant opening, @Nullable String calledOff, boolean soldOut) {
-        SHOP.sales.put(
+        SERVICES.sales.put(
                 release,
                 new SaleLookup(
                         release,
@@ -630,8 +619,18 @@ class TellingCustomersIT {
                 .single();
     }
 
+    /// Advances the clock while it waits, because the steps of an announcement are a second apart.
+    private void awaitProgress(String path, String condition) {
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(100))
+                .until(() -> {
+                    TestClock.RUNNING.advance(Duration.ofSeconds(1));
+                    return progress(path, condition);
+                });
+    }
+
     private JsonNode awaitEnd(String path, String status) {
-        await().atMost(Duration.ofSeconds(30)).until(() -> progress(path, "due_at is null"));
+        awaitProgress(path, "due_at is null");
         var announcement = call(GET, path, ADMIN, null, 200);
         assertThat(announcement.path("status").asString()).isEqualTo(status);
         return announcement;
@@ -645,8 +644,8 @@ class TellingCustomersIT {
     }
 
     /// Waits until the provider has exactly this many mails to the customer, and returns the last.
-    private static SesServer.Request mail(CustomerId customer, int number) {
-        return await().atMost(Duration.ofSeconds(30))
+    private SesServer.Request mail(CustomerId customer, int number) {
+        return sending.await()
                 .until(() -> SES.mailsTo(customer + "@example.com"), it -> it.size() == number)
                 .getLast();
     }

@@ -9,6 +9,7 @@ import com.winemall.notification.announcement.Announcement.StopReason;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.Mails;
 import com.winemall.starter.timer.LeasedCalls;
@@ -51,6 +52,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
     private final MailQueries queries;
     private final TransactionOperations transaction;
     private final Clock clock;
+    private final MailLocks locks;
 
     AnnouncementSender(
             JdbcClient jdbc,
@@ -61,7 +63,8 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
             Mails mails,
             MailQueries queries,
             TransactionOperations transaction,
-            Clock clock) {
+            Clock clock,
+            MailLocks locks) {
         super("announcements", STEPS_AT_ONCE, LEASE, clock);
         this.jdbc = jdbc;
         this.announcements = announcements;
@@ -72,6 +75,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
         this.queries = queries;
         this.transaction = transaction;
         this.clock = clock;
+        this.locks = locks;
     }
 
     @Override
@@ -110,12 +114,13 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
         var content =
                 seen.status() == Status.STOPPED ? null : contents.of(seen.draft()).orElse(null);
         // Staff may have changed the announcement while its content was looked up.
-        transaction.executeWithoutResult(_ ->
-                announcements
-                        .findLockedById(seen.getId())
-                        .filter(it ->
-                                it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
-                        .ifPresent(locked -> advance(locked, content)));
+        transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLocks.Group.ANNOUNCEMENTS);
+            announcements
+                    .findLockedById(seen.getId())
+                    .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
+                    .ifPresent(locked -> advance(locked, content));
+        });
     }
 
     /// @param content null if there is nothing to announce any more

@@ -9,6 +9,7 @@ import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.Messages;
 import com.winemall.starter.calls.api.SaleLookup;
@@ -41,18 +42,21 @@ public class CorrectionTimer {
     private final Mails mails;
     private final TransactionOperations transaction;
     private final Clock clock;
+    private final MailLocks locks;
 
     CorrectionTimer(
             AnnouncedSales announced,
             Lookups lookups,
             Mails mails,
             TransactionOperations transaction,
-            Clock clock) {
+            Clock clock,
+            MailLocks locks) {
         this.announced = announced;
         this.lookups = lookups;
         this.mails = mails;
         this.transaction = transaction;
         this.clock = clock;
+        this.locks = locks;
     }
 
     @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
@@ -69,13 +73,15 @@ public class CorrectionTimer {
     /// than that one. It is then dropped, and the next run looks again.
     private void check(Listed sale) {
         var correction = lookups.sale(sale.id()).filter(it -> !it.over()).flatMap(this::correction);
-        transaction.executeWithoutResult(_ ->
-                announced
-                        .lock(sale.id())
-                        .filter(before -> before.moves() == sale.moves())
-                        .ifPresent(before ->
-                                correction.ifPresentOrElse(
-                                        it -> correct(before, it), () -> end(before))));
+        transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLocks.Group.ANNOUNCEMENTS);
+            announced
+                    .lock(sale.id())
+                    .filter(before -> before.moves() == sale.moves())
+                    .ifPresent(before ->
+                            correction.ifPresentOrElse(
+                                    it -> correct(before, it), () -> end(before)));
+        });
     }
 
     private Optional<NoticeMail.Announcement> correction(SaleLookup sale) {

@@ -9,6 +9,7 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.Reminders;
@@ -36,6 +37,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final Leftovers leftovers;
     private final Mails mails;
     private final MailRetention retention;
+    private final MailLocks locks;
 
     CustomerEventListener(
             CustomerCopies customers,
@@ -43,7 +45,8 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             Reminders reminders,
             Leftovers leftovers,
             Mails mails,
-            MailRetention retention) {
+            MailRetention retention,
+            MailLocks locks) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;
@@ -51,10 +54,16 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         this.leftovers = leftovers;
         this.mails = mails;
         this.retention = retention;
+        this.locks = locks;
     }
 
     @Override
     protected void handle(List<UserEvent> events) {
+        if (only(UserEvent.CustomerLeft.class, events).isEmpty()) {
+            locks.lock(MailLocks.Group.CUSTOMERS);
+        } else {
+            locks.lockAll();
+        }
         Map<CustomerId, CustomerCopy> newest = new HashMap<>();
         events.stream()
                 .flatMap(CustomerCopy::of)

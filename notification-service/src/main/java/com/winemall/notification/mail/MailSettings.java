@@ -15,8 +15,6 @@ import org.springframework.validation.annotation.Validated;
 
 /// @param from the sender's address, see `FromAddress`; the provider has to accept it
 /// @param staffLanguage of mails to staff; the shop's main language if it is absent
-/// @param reminderLead how long before the payment deadline a reminder is sent; there is none if
-///   less than twice this is left when the order is accepted
 /// @param pickupReminderLead how long before the pick-up deadline a reminder is sent
 /// @param perSecond mails sent in a second, by all instances together; 14 is the limit of a new SES
 ///   account
@@ -28,7 +26,6 @@ import org.springframework.validation.annotation.Validated;
 public record MailSettings(
         @Nullable String from,
         @Nullable Language staffLanguage,
-        @DefaultValue("1m") Duration reminderLead,
         @DefaultValue("3d") Duration pickupReminderLead,
         @DefaultValue("14") @DecimalMin("0.1") @DecimalMax("10000") double perSecond,
         @DefaultValue("200") @PositiveOrZero int beyondShareMax,
@@ -40,9 +37,6 @@ public record MailSettings(
         if (lease.compareTo(sendTimeout.multipliedBy(2)) < 0) {
             throw new IllegalArgumentException(
                     "winemall.mail.lease has to be at least twice winemall.mail.send-timeout");
-        }
-        if (!reminderLead.isPositive()) {
-            throw new IllegalArgumentException("winemall.mail.reminder-lead has to be positive");
         }
     }
 

@@ -103,7 +103,7 @@ public class Mails {
                                     and created_at > :now - interval '1 hour'
                                   order by created_at desc
                                   limit :share) as newest) as recent
-                        where (wanted.kind = any(:neverOutdated::text[])
+                        where (wanted.told_by is null or wanted.kind = any(:neverOutdated::text[])
                                or not exists (select 1
                                               from mail newer
                                               where newer.cause = wanted.cause
@@ -186,7 +186,8 @@ public class Mails {
                 .update();
     }
 
-    /// Makes mails due that waited for these customers' addresses.
+    /// Makes mails due that waited for these customers' addresses. A mail that is locked is left
+    /// for [#releaseOverlooked].
     public void release(Set<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
@@ -195,8 +196,11 @@ public class Mails {
                         """
                         update mail
                         set status = 'PENDING', due_at = greatest(due_at, :now)
-                        where status = 'WAITING_FOR_ADDRESS'
-                          and customer_id = any(:customers::uuid[])
+                        where id = any(array(select id
+                                             from mail
+                                             where status = 'WAITING_FOR_ADDRESS'
+                                               and customer_id = any(:customers::uuid[])
+                                             for no key update skip locked))
                         """)
                 .param("now", utc(clock.instant()))
                 .param("customers", texts(customers, id -> id))
@@ -208,12 +212,17 @@ public class Mails {
     public int releaseOverlooked() {
         return jdbc.sql(
                         """
+                        with overlooked as materialized (
+                            select m.id, c.has_left
+                            from mail m
+                            join customer c on c.id = m.customer_id
+                            where m.status = 'WAITING_FOR_ADDRESS'
+                            for no key update of m skip locked)
                         update mail m
-                        set status = case when c.has_left then 'RECIPIENT_LEFT' else 'PENDING' end,
+                        set status = case when has_left then 'RECIPIENT_LEFT' else 'PENDING' end,
                             due_at = greatest(m.due_at, :now)
-                        from customer c
-                        where m.status = 'WAITING_FOR_ADDRESS'
-                          and c.id = m.customer_id
+                        from overlooked
+                        where m.id = overlooked.id
                         """)
                 .param("now", utc(clock.instant()))
                 .update();

@@ -26,11 +26,7 @@ import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Withdraws, postpones and corrects the mails that ask a customer to pay or to collect an order,
-/// while they wait.
-///
-/// Several consumers change these rows, and two that catch up after an outage can deadlock.
-/// PostgreSQL then ends one poll, which is repeated. A common lock would prevent that, but only one
-/// instance could then write mails at a time.
+/// while they wait. The caller holds the lock of [MailLocks.Group#ORDERS].
 @Repository
 public class OrderReminders implements KeepsRows {
 

@@ -13,9 +13,9 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.OrderReminders;
 import com.winemall.notification.restock.RestockNotices;
@@ -40,15 +40,18 @@ import org.springframework.stereotype.Component;
 @Component
 class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
+    /// How long before the payment deadline a customer who has little time to pay is reminded.
+    private static final Duration REMINDER_LEAD = Duration.ofMinutes(1);
+
     private final OrderWebhooks webhooks;
     private final Mails mails;
     private final OrderReminders reminders;
     private final WinnersMails winners;
     private final MailQueries queries;
     private final RestockNotices notices;
-    private final MailSettings settings;
     private final CurrentSettings shop;
     private final Clock clock;
+    private final MailLocks locks;
 
     OrderOutcomeListener(
             OrderWebhooks webhooks,
@@ -57,10 +60,10 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
             WinnersMails winners,
             MailQueries queries,
             RestockNotices notices,
-            MailSettings settings,
             CurrentSettings shop,
             Clock clock,
-            MailRetention retention) {
+            MailRetention retention,
+            MailLocks locks) {
         super(Topics.ORDER_OUTCOMES, "mail", retention);
         this.webhooks = webhooks;
         this.mails = mails;
@@ -69,13 +72,14 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         this.queries = queries;
         this.notices = notices;
         this.shop = shop;
-        this.settings = settings;
         this.clock = clock;
+        this.locks = locks;
     }
 
     /// Webhooks share this consumer, because one of their own would cost each order CPU time.
     @Override
     public List<Outgoing> onPoll(List<Received<OrderOutcome>> poll) {
+        locks.lock(MailLocks.Group.ORDERS);
         webhooks.storeOutcomes(poll);
         return super.onPoll(poll);
     }
@@ -104,7 +108,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
                 accepted.put(mail.id(), completed.orderId());
                 Mail.Schedule.ofPaymentReminder(
                                 completed.paymentDueAt(),
-                                settings.reminderLead(),
+                                REMINDER_LEAD,
                                 shop.get().zone(),
                                 clock.instant())
                         .map(schedule ->

@@ -8,6 +8,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
@@ -37,6 +38,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     private final CurrentSettings shop;
     private final NewOrderRecipients recipients;
     private final Clock clock;
+    private final MailLocks locks;
 
     OrderProgressListener(
             OrderWebhooks webhooks,
@@ -46,7 +48,8 @@ class OrderProgressListener extends MailListener<OrderEvent> {
             CurrentSettings shop,
             NewOrderRecipients recipients,
             Clock clock,
-            MailRetention retention) {
+            MailRetention retention,
+            MailLocks locks) {
         super(Topics.ORDER_EVENTS, "orders", retention);
         this.webhooks = webhooks;
         this.mails = mails;
@@ -55,6 +58,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         this.settings = settings;
         this.recipients = recipients;
         this.clock = clock;
+        this.locks = locks;
     }
 
     @Override
@@ -65,6 +69,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// Webhooks share this consumer, because one of their own would cost each order CPU time.
     @Override
     public List<Outgoing> onPoll(List<Received<OrderEvent>> poll) {
+        locks.lock(MailLocks.Group.ORDERS);
         webhooks.storeEvents(poll);
         return super.onPoll(poll);
     }
@@ -96,6 +101,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// Writes the customers' mails for events that never arrived, and makes up for what these
     /// events do to reminders.
     void writeMissing(List<RestatedEvent> restated) {
+        locks.lock(MailLocks.Group.ORDERS);
         var events = restated.stream().map(RestatedEvent::event).toList();
         settle(events);
         mails.write(

@@ -8,6 +8,7 @@ import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
@@ -43,6 +44,7 @@ public class ReminderTimer {
     private final MailSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
+    private final MailLocks locks;
 
     ReminderTimer(
             Reminders reminders,
@@ -50,13 +52,15 @@ public class ReminderTimer {
             Mails mails,
             MailSettings settings,
             TransactionOperations transaction,
-            Clock clock) {
+            Clock clock,
+            MailLocks locks) {
         this.reminders = reminders;
         this.lookups = lookups;
         this.mails = mails;
         this.settings = settings;
         this.transaction = transaction;
         this.clock = clock;
+        this.locks = locks;
     }
 
     @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
@@ -80,6 +84,7 @@ public class ReminderTimer {
         var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
         List<ShownWine> wines = interested > 0 ? SaleContents.shown(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLocks.Group.RELEASES);
             reminders.watch(release);
             var written = reminders.written(release.id());
             var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
@@ -124,6 +129,7 @@ public class ReminderTimer {
                         : null;
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLocks.Group.RELEASES);
             var written = reminders.written(watched.id());
             mails.deleteWaiting(
                     written.stream().filter(Written::waiting).map(Written::id).toList());

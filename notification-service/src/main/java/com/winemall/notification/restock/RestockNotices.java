@@ -12,6 +12,7 @@ import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
@@ -44,21 +45,28 @@ public class RestockNotices {
     private final Mails mails;
     private final RestockSettings settings;
     private final Clock clock;
+    private final MailLocks locks;
 
     RestockNotices(
             RestockSubscriptions subscriptions,
             Mails mails,
             RestockSettings settings,
-            Clock clock) {
+            Clock clock,
+            MailLocks locks) {
         this.subscriptions = subscriptions;
         this.mails = mails;
         this.settings = settings;
         this.clock = clock;
+        this.locks = locks;
     }
 
     /// Writes a mail to each subscriber of these products. Of several restocks of one product only
     /// the newest counts.
     void announce(Collection<StockReplenished> restocks) {
+        if (restocks.isEmpty()) {
+            return;
+        }
+        locks.lock(MailLocks.Group.RESTOCKS);
         Map<ProductId, StockReplenished> newest = new TreeMap<>();
         for (var restock : restocks) {
             newest.merge(
@@ -131,6 +139,7 @@ public class RestockNotices {
     /// Ends the notice and withdraws mails that are not sent yet.
     @Transactional
     public void unsubscribe(CustomerId customer, ProductId product) {
+        locks.lock(MailLocks.Group.RESTOCKS);
         subscriptions.unsubscribe(customer, product);
         withdraw(customer, product);
     }
@@ -141,6 +150,7 @@ public class RestockNotices {
     /// @return false if the customer had opted out before
     @Transactional
     public boolean optOut(CustomerId customer, ProductId product) {
+        locks.lock(MailLocks.Group.RESTOCKS);
         boolean changed = subscriptions.optOut(customer, product);
         withdraw(customer, product);
         log.atInfo()

@@ -69,6 +69,9 @@ class MailClaims {
             """
                     .formatted(BEFORE_PICKUP);
 
+    private static final String SKIP_LOCKED = "skip locked";
+    private static final String WAIT_IF_LOCKED = "";
+
     private final JdbcClient jdbc;
     private final MailSettings settings;
     private final CurrentSettings shop;
@@ -216,19 +219,35 @@ class MailClaims {
     /// Records that the call to the provider starts. This must be committed before the call,
     /// because from then on the provider may have the mail, and no other instance may send it.
     ///
+    /// Mails that are locked are skipped, because a statement that waits for a consumer while it
+    /// holds other mails can deadlock with it (see `MailLocks`).
+    ///
     /// @return the mails that may be sent: those that are still claimed, have not expired, and
     ///   whose lease is long enough for the call
     Set<MailId> startSending(List<ClaimedMail> mails) {
+        return updateStarted(mails, SKIP_LOCKED);
+    }
+
+    /// Like [#startSending], but waits if the mail is locked.
+    boolean startSendingAlone(ClaimedMail mail) {
+        return !updateStarted(List.of(mail), WAIT_IF_LOCKED).isEmpty();
+    }
+
+    private Set<MailId> updateStarted(List<ClaimedMail> mails, String ifLocked) {
         return jdbc.sql(
                         """
+                        with locked as materialized (
+                            select id from mail where id = any(:ids::uuid[]) for no key update %s)
                         update mail m
                         set handed_at = :now
                         from unnest(:ids::uuid[], :claims::uuid[]) as sender (id, claim)
+                        join locked using (id)
                         where m.id = sender.id and m.claim = sender.claim and m.status = 'SENDING'
                           and m.due_at > clock_timestamp() + :timeout * interval '1 millisecond'
                           and (m.expires_at is null or m.expires_at > :now)
                         returning m.id
-                        """)
+                        """
+                                .formatted(ifLocked))
                 .param("ids", texts(mails, ClaimedMail::id))
                 .param("claims", texts(mails, ClaimedMail::claim))
                 .param("now", utc(clock.instant()))
@@ -270,12 +289,23 @@ class MailClaims {
                 .list();
     }
 
-    /// Stores what came of attempts.
+    /// Stores what came of attempts. Like [#startSending], it skips the mails that are locked.
     ///
     /// @return the mails that were still claimed
     Set<MailId> finish(List<Attempt> attempts) {
+        return updateFinished(attempts, SKIP_LOCKED);
+    }
+
+    /// Like [#finish], but waits if the mail is locked.
+    boolean finishAlone(Attempt attempt) {
+        return !updateFinished(List.of(attempt), WAIT_IF_LOCKED).isEmpty();
+    }
+
+    private Set<MailId> updateFinished(List<Attempt> attempts, String ifLocked) {
         return jdbc.sql(
                         """
+                        with locked as materialized (
+                            select id from mail where id = any(:ids::uuid[]) for no key update %s)
                         update mail m
                         set status = done.status,
                             claim = null,
@@ -293,9 +323,11 @@ class MailClaims {
                                     :messages::text[], :retries::bigint[])
                              as done (id, claim, status, language, subject, error, message_id,
                                       retry_in)
+                        join locked using (id)
                         where m.id = done.id and m.claim = done.claim
                         returning m.id
-                        """)
+                        """
+                                .formatted(ifLocked))
                 .param("ids", texts(attempts, attempt -> attempt.mail().id()))
                 .param("claims", texts(attempts, attempt -> attempt.mail().claim()))
                 .param("now", utc(clock.instant()))

@@ -26,13 +26,13 @@ class MailCommits {
         return new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(2), 720);
     }
 
-    /// Returns whether the mail may be sent; see [MailClaims#startSending].
+    /// Returns false if the mail is locked or may not be sent; see [MailClaims#startSending].
     @Bean
     static GroupCommit<ClaimedMail, Boolean> mailStarts(MailClaims mails) {
         return commits("mail-starts", mails::startSending, ClaimedMail::id);
     }
 
-    /// Returns whether the mail was still claimed; see [MailClaims#finish].
+    /// Returns false if the mail is locked or no longer claimed; see [MailClaims#finish].
     @Bean
     static GroupCommit<Attempt, Boolean> mailResults(MailClaims mails) {
         return commits("mail-results", mails::finish, attempt -> attempt.mail().id());

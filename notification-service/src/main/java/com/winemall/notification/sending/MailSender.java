@@ -58,10 +58,9 @@ class MailSender extends LeasedCalls<ClaimedMail> {
             GroupCommit<Attempt, Boolean> results,
             MailSettings settings,
             MailMetrics metrics,
+            Clock clock,
             Backoff backoff) {
-        // The lease has the database's time, so it runs in real time whatever the shop's clock
-        // does.
-        super("mails", CALLS_MAX, settings.lease(), Clock.systemUTC());
+        super("mails", CALLS_MAX, settings.lease(), clock);
         this.mails = mails;
         this.writer = writer;
         this.gateway = gateway;
@@ -86,6 +85,12 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         return mails.claim(max);
     }
 
+    /// The lease has the database's time, and [MailClaims#startSending] checks it.
+    @Override
+    protected boolean mayCall(Instant leaseEnd) {
+        return true;
+    }
+
     @Override
     protected Object idOf(ClaimedMail mail) {
         return mail.id();
@@ -102,7 +107,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         var email = render(mail);
         if (email == null) {
             finish(mail, null, new SendResult.Failed("could not be rendered"));
-        } else if (starts.commit(mail)) {
+        } else if (starts.commit(mail) || mails.startSendingAlone(mail)) {
             finish(mail, email.subject(), metrics.timed(() -> gateway.send(email)));
         } else {
             logged(mail, Level.WARN)
@@ -158,7 +163,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         if (attempt.result() instanceof SendResult.Bounced(var reason)) {
             bounces.bounced(attempt.mail().id(), attempt.mail().recipient().address(), reason);
         }
-        return results.commit(attempt);
+        return results.commit(attempt) || mails.finishAlone(attempt);
     }
 
     private Attempt attempt(ClaimedMail mail, @Nullable String subject, SendResult result) {

@@ -20,6 +20,7 @@ import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
@@ -35,6 +36,10 @@ final class MailTemplates {
 
     /// This is room for about 200 usual shapes.
     private static final int CACHED_CHARACTERS_MAX = 1_000_000;
+
+    /// The sources by language and file. Each template includes the layout, and all are compiled
+    /// again when the shop's settings change.
+    private static final Map<String, String> SOURCES = new ConcurrentHashMap<>();
 
     private final Language language;
     private final Map<MailKind, Template> templates = new EnumMap<>(MailKind.class);
@@ -56,7 +61,7 @@ final class MailTemplates {
                 Mustache.compiler()
                         .withFormatter(formatter)
                         .withEscaper(TemplateOutput.ESCAPER)
-                        .withLoader(file -> new StringReader(Styles.inline(read(file))))
+                        .withLoader(file -> new StringReader(source(file)))
                         // A shop that is being set up has not named its seller yet.
                         .nullValue("")
                         .emptyStringIsFalse(true);
@@ -75,6 +80,16 @@ final class MailTemplates {
         var derived = byShape.get(output.shape());
         var subject = SPACES.matcher(output.fill(derived.subject())).replaceAll(" ").strip();
         return new MailPreview(subject, output.fill(derived.text()), output.html());
+    }
+
+    private String source(String file) throws IOException {
+        var key = language.code() + "/" + file;
+        var source = SOURCES.get(key);
+        if (source == null) {
+            source = Styles.inline(read(file));
+            SOURCES.put(key, source);
+        }
+        return source;
     }
 
     private String read(String file) throws IOException {

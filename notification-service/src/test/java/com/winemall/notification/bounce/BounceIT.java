@@ -1,5 +1,6 @@
 package com.winemall.notification.bounce;
 
+import static com.winemall.notification.Neighbours.SES;
 import static com.winemall.notification.bounce.TestSns.bounce;
 import static com.winemall.notification.bounce.TestSns.complaint;
 import static com.winemall.notification.bounce.TestSns.notification;
@@ -9,16 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.notification.NotificationTest;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.sending.Bounces;
-import com.winemall.settings.LocalMall;
-import com.winemall.test.ServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,7 +29,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,27 +39,18 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.ActiveProfiles;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Bounces and complaints that SES reports through SNS.
-@DirtiesContext
-@ServiceTest
-@ActiveProfiles(LocalMall.PROFILE)
-@TestPropertySource(properties = {"winemall.mail.feedback.topics=" + TestSns.TOPIC})
+@NotificationTest
 @Tag("slow")
 class BounceIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final SesServer SES = new SesServer();
-    private static final TestSns SNS = new TestSns();
+    private static final TestSns SNS = TestSns.SHARED;
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
@@ -87,18 +76,6 @@ class BounceIT {
         this.jdbc = jdbc;
         this.mails = mails;
         this.transaction = transaction;
-    }
-
-    @DynamicPropertySource
-    static void amazon(DynamicPropertyRegistry properties) {
-        properties.add("winemall.mail.ses.endpoint", SES::uri);
-        properties.add("winemall.mail.feedback.endpoint", SNS::uri);
-    }
-
-    @AfterAll
-    static void close() {
-        SES.close();
-        SNS.close();
     }
 
     // Effects.
@@ -260,8 +237,8 @@ class BounceIT {
     void messages_that_are_too_old_or_from_the_future_are_rejected() {
         for (var moment :
                 List.of(
-                        Instant.now().minus(Duration.ofMinutes(121)),
-                        Instant.now().plus(Duration.ofMinutes(6)))) {
+                        TestClock.now().minus(Duration.ofMinutes(121)),
+                        TestClock.now().plus(Duration.ofMinutes(6)))) {
             var fields = notification(bounce("Permanent", address, UUID.randomUUID()));
             fields.put("Timestamp", timestamp(moment));
 

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
+import com.winemall.notification.bounce.SnsMessages.FeedbackSettings;
+import com.winemall.settings.LocalMall;
+import com.winemall.test.TestClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -24,13 +28,17 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A simulator of Amazon SNS with its own key: signs messages, serves its certificate, and records
 /// confirmed subscriptions.
-final class TestSns implements AutoCloseable {
+public final class TestSns {
 
-    static final String TOPIC = "arn:aws:sns:ap-northeast-2:123456789012:winemall-mails";
+    public static final String TOPIC = "arn:aws:sns:ap-northeast-2:123456789012:winemall-mails";
 
     /// Host of the real certificates. The local mall's setting redirects requests to this server.
     static final String SNS = "https://sns.ap-northeast-2.amazonaws.com";
@@ -38,11 +46,13 @@ final class TestSns implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String PASSWORD = "password";
 
+    static final TestSns SHARED = new TestSns();
+
     private final HttpServer server;
     private final PrivateKey key;
     private final Queue<String> confirmed = new ConcurrentLinkedQueue<>();
 
-    TestSns() {
+    private TestSns() {
         try {
             var keys = keys();
             key = (PrivateKey) keys.getKey("sns", PASSWORD.toCharArray());
@@ -72,17 +82,12 @@ final class TestSns implements AutoCloseable {
         }
     }
 
-    URI uri() {
+    private URI uri() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
     List<String> confirmed() {
         return List.copyOf(confirmed);
-    }
-
-    @Override
-    public void close() {
-        server.stop(0);
     }
 
     /// A bounce as SES reports it.
@@ -115,7 +120,7 @@ final class TestSns implements AutoCloseable {
         fields.put("MessageId", UUID.randomUUID().toString());
         fields.put("TopicArn", TOPIC);
         fields.put("Message", message);
-        fields.put("Timestamp", timestamp(Instant.now()));
+        fields.put("Timestamp", timestamp(TestClock.now()));
         fields.put("SignatureVersion", "2");
         fields.put("SigningCertURL", SNS + "/SimpleNotificationService-1.pem");
         return fields;
@@ -228,5 +233,19 @@ final class TestSns implements AutoCloseable {
         Files.delete(file);
         Files.delete(directory);
         return keys;
+    }
+
+    /// Makes the service fetch certificates from the simulator, which only the local mall may do.
+    @TestConfiguration(proxyBeanMethods = false)
+    public static class Verification {
+
+        @Bean
+        @Primary
+        SnsMessages simulatedSnsMessages(FeedbackSettings settings, Clock clock) {
+            var localMall = new MockEnvironment();
+            localMall.setActiveProfiles(LocalMall.PROFILE);
+            return new SnsMessages(
+                    new FeedbackSettings(settings.topics(), SHARED.uri()), localMall, clock);
+        }
     }
 }

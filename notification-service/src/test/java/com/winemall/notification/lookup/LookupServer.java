@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,7 +21,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stands in for the lookups of order-service and product-service.
+/// Stands in for the lookups of order-service and product-service, and for the services' counts of
+/// dead letters.
 public final class LookupServer {
 
     public final Map<SaleId, SaleLookup> sales = new ConcurrentHashMap<>();
@@ -28,6 +30,9 @@ public final class LookupServer {
 
     /// Each runs once, after its sale has been read and before the answer is sent.
     public final Map<SaleId, Runnable> duringLookup = new ConcurrentHashMap<>();
+
+    /// The topics of which order-service has three dead letters each. The other services have none.
+    public volatile List<String> deadLetterTopics = List.of();
 
     public volatile boolean isDown;
 
@@ -51,13 +56,38 @@ public final class LookupServer {
                                         .toList()));
         server.createContext("/lookups/sales/", this::answerSale);
         server.createContext(
-                "/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
+                "/others/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
+        server.createContext(
+                "/actuator/deadletters", it -> answerDeadLetters(it, deadLetterTopics));
+        server.createContext(
+                "/others/actuator/deadletters", it -> answerDeadLetters(it, List.of()));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
 
-    public String url() {
+    public String orderServiceUrl() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    public String otherServicesUrl() {
+        return orderServiceUrl() + "/others";
+    }
+
+    private void answerDeadLetters(HttpExchange exchange, List<String> topics) throws IOException {
+        var waiting =
+                topics.stream()
+                        .map(topic ->
+                                Map.of(
+                                        "topic",
+                                        topic,
+                                        "consumer",
+                                        "orders",
+                                        "waiting",
+                                        3,
+                                        "oldestAt",
+                                        "2026-11-20T10:00:00Z"))
+                        .toList();
+        answer(exchange, Map.of("waiting", waiting));
     }
 
     private static UUID idIn(HttpExchange exchange) {

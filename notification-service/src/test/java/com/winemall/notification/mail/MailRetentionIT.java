@@ -16,7 +16,7 @@ import com.winemall.notification.mail.MailQueries.MailSummary;
 import com.winemall.settings.Retention;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
-import java.time.Clock;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +29,7 @@ class MailRetentionIT {
     private final MailDatabase database = MailDatabase.empty();
     private final MailRetention retention =
             new MailRetention(
-                    database.jdbc, new Retention(Duration.ZERO, Duration.ZERO), Clock.systemUTC());
+                    database.jdbc, new Retention(Duration.ZERO, Duration.ZERO), TestClock.RUNNING);
 
     @Test
     void no_address_of_a_former_customer_is_left() {
@@ -156,7 +156,7 @@ class MailRetentionIT {
     }
 
     private static Instant in(int seconds) {
-        return Instant.now().plusSeconds(seconds);
+        return TestClock.now().plusSeconds(seconds);
     }
 
     private static Mail confirmation(CustomerId customer) {

@@ -19,10 +19,4 @@ class MailSettingsTest {
                 .hasRootCauseMessage(
                         "winemall.mail.lease has to be at least twice winemall.mail.send-timeout");
     }
-
-    @Test
-    void a_reminder_comes_before_the_deadline() {
-        assertThatThrownBy(() -> TestSettings.with(Map.of("reminder-lead", "0s")))
-                .hasRootCauseMessage("winemall.mail.reminder-lead has to be positive");
-    }
 }

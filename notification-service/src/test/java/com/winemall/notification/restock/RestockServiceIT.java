@@ -1,5 +1,11 @@
 package com.winemall.notification.restock;
 
+import static com.winemall.notification.Neighbours.ORDERS;
+import static com.winemall.notification.Neighbours.OUTCOMES;
+import static com.winemall.notification.Neighbours.PRODUCTS;
+import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.Neighbours.SHOP_URL;
+import static com.winemall.notification.Neighbours.USERS;
 import static com.winemall.test.TestTokens.admin;
 import static com.winemall.test.TestTokens.customer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +21,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
@@ -26,10 +31,8 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
 import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
@@ -40,14 +43,14 @@ import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
+import com.winemall.notification.NotificationTest;
+import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.restock.RestockNotices.RestockSettings;
+import com.winemall.notification.sending.MailSending;
 import com.winemall.notification.template.TestLinks;
-import com.winemall.test.ServiceTest;
-import com.winemall.test.TestTopic;
-import java.time.Clock;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -59,52 +62,32 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Restock notices, payment reminders and mails to staff.
-// Stops the service before its backends stop with the JVM.
-@DirtiesContext
-@ServiceTest
-@TestPropertySource(
-        properties = {
-            "winemall.shop.url=" + RestockServiceIT.SHOP,
-            "winemall.mail.per-second=1000",
-            "winemall.mail.unsubscribe.secret=" + TestSettings.SECRET,
-            "winemall.mail.ses.access-key=key",
-            "winemall.mail.ses.secret-key=secret",
-            "winemall.restock.subscribe-out-of-stock=true"
-        })
+@NotificationTest
 @Tag("slow")
 class RestockServiceIT {
 
     private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
-    private static final SesServer SES = new SesServer();
-    private static final TestTopic<UserEvent> USERS = TestTopic.open(Topics.USER_EVENTS);
-    private static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
-    private static final TestTopic<OrderEvent> ORDERS = TestTopic.open(Topics.ORDER_EVENTS);
-    private static final TestTopic<ProductEvent> PRODUCTS = TestTopic.open(Topics.PRODUCT_EVENTS);
 
-    static final String SHOP = "https://shop.winemall.test";
-    private static final String LINK = SHOP + "/api/restock-subscriptions/unsubscribe?token=";
+    private static final String LINK = SHOP_URL + "/api/restock-subscriptions/unsubscribe?token=";
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
+    private final MailSending sending;
     private final TransactionOperations transaction;
     private final RestockNotices notices;
     private final RestockSubscriptions restockSubscriptions;
@@ -121,18 +104,15 @@ class RestockServiceIT {
             TransactionOperations transaction,
             RestockNotices notices,
             RestockSubscriptions restockSubscriptions,
-            Mails mails) {
+            Mails mails,
+            MailSending sending) {
+        this.sending = sending;
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.notices = notices;
         this.restockSubscriptions = restockSubscriptions;
         this.mails = mails;
         http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
-    }
-
-    @DynamicPropertySource
-    static void ses(DynamicPropertyRegistry properties) {
-        properties.add("winemall.mail.ses.endpoint", SES::uri);
     }
 
     @AfterEach
@@ -148,21 +128,13 @@ class RestockServiceIT {
                 .isEmpty();
     }
 
-    @AfterAll
-    static void close() {
-        USERS.close();
-        OUTCOMES.close();
-        ORDERS.close();
-        PRODUCTS.close();
-    }
-
     // For those who work for the shop.
 
     @Test
     void stock_manager_and_ad_manager_get_one_mail_for_each_event() {
         var stockManager = "stock." + wine + "@winemall.test";
         var adManager = "ads." + wine + "@winemall.test";
-        var now = Instant.now();
+        var now = TestClock.now();
         var failed =
                 new ReplenishmentFailed(
                         wine,
@@ -197,15 +169,17 @@ class RestockServiceIT {
                         null,
                         now));
 
-        await().untilAsserted(() -> {
-            assertThat(SES.mailsTo(stockManager))
-                    .extracting(SesServer.Request::subject)
-                    .containsExactly("[Test Cellar] 공급처 발주 실패: Barolo");
-            assertThat(SES.mailsTo(adManager))
-                    .extracting(SesServer.Request::subject)
-                    .containsExactlyInAnyOrder(
-                            "[Test Cellar] 광고 중단 요청: Barolo", "[Test Cellar] 광고 재개 요청: Barolo");
-        });
+        sending.await()
+                .untilAsserted(() -> {
+                    assertThat(SES.mailsTo(stockManager))
+                            .extracting(SesServer.Request::subject)
+                            .containsExactly("[Test Cellar] 공급처 발주 실패: Barolo");
+                    assertThat(SES.mailsTo(adManager))
+                            .extracting(SesServer.Request::subject)
+                            .containsExactlyInAnyOrder(
+                                    "[Test Cellar] 광고 중단 요청: Barolo",
+                                    "[Test Cellar] 광고 재개 요청: Barolo");
+                });
         assertThat(SES.mailsTo(stockManager).getFirst().text()).contains("HTTP 503", "10회");
         assertThat(
                         jdbc.sql("select count(*) from mail where cause like :cause")
@@ -226,12 +200,12 @@ class RestockServiceIT {
                         address(jane),
                         "Jane",
                         "en",
-                        Instant.now(),
+                        TestClock.now(),
                         new Membership(List.of(), false, false, null, true)));
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
 
-        PRODUCTS.send(replenished(3, Instant.now()));
+        PRODUCTS.send(replenished(3, TestClock.now()));
 
         await().until(() -> mails(jane, "RESTOCK") == 1);
         await().until(() -> statusOf(jane, "RESTOCK").equals("WITHDRAWN"));
@@ -241,7 +215,7 @@ class RestockServiceIT {
     void a_customer_who_refuses_advertising_gets_only_a_notice_that_they_ask_for() {
         register(jane, "en");
         tellOfARestock();
-        var refusal = new AdvertisingDecision(false, Instant.now(), false, "token");
+        var refusal = new AdvertisingDecision(false, TestClock.now(), false, "token");
         USERS.send(
                 new UserEvent.CustomerChanged(
                         jane,
@@ -249,20 +223,20 @@ class RestockServiceIT {
                         address(jane),
                         "Jane",
                         "en",
-                        Instant.now(),
+                        TestClock.now(),
                         new Membership(List.of(), false, false, refusal)));
         awaitMails(jane, "CONSENT_WITHDRAWN", 1);
         var other = newProduct();
 
-        OUTCOMES.send(lost(jane, other, newOrder(), Instant.now()));
-        PRODUCTS.send(replenished(3, Instant.now()));
+        OUTCOMES.send(lost(jane, other, newOrder(), TestClock.now()));
+        PRODUCTS.send(replenished(3, TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 2);
         awaitVersion(3);
 
         assertThat(subscriptions(other)).isZero();
         assertThat(mails(jane, "RESTOCK")).isEqualTo(1);
         put(wine).expectStatus().is2xxSuccessful();
-        PRODUCTS.send(replenished(5, Instant.now()));
+        PRODUCTS.send(replenished(5, TestClock.now()));
         awaitMails(jane, "RESTOCK", 2);
     }
 
@@ -271,20 +245,20 @@ class RestockServiceIT {
     void a_subscription_gets_one_mail_for_each_of_three_restocks(String locale) {
         register(jane, locale);
         var order = newOrder();
-        OUTCOMES.send("lost", lost(jane, order, Instant.now()));
+        OUTCOMES.send("lost", lost(jane, order, TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
 
-        PRODUCTS.send("first", replenished(1, Instant.now()));
+        PRODUCTS.send("first", replenished(1, TestClock.now()));
         awaitMails(jane, "RESTOCK", 1);
-        PRODUCTS.send(new StockDepleted(wine, 2, "Barolo", Instant.now()));
-        PRODUCTS.send("first", replenished(1, Instant.now()));
-        OUTCOMES.send("lost", lost(jane, order, Instant.now()));
-        PRODUCTS.send(replenished(3, Instant.now()));
+        PRODUCTS.send(new StockDepleted(wine, 2, "Barolo", TestClock.now()));
+        PRODUCTS.send("first", replenished(1, TestClock.now()));
+        OUTCOMES.send("lost", lost(jane, order, TestClock.now()));
+        PRODUCTS.send(replenished(3, TestClock.now()));
         awaitMails(jane, "RESTOCK", 2);
-        PRODUCTS.send(replenished(5, Instant.now()));
+        PRODUCTS.send(replenished(5, TestClock.now()));
         awaitMails(jane, "RESTOCK", 3);
         assertThat(subscriptions()).isZero();
-        PRODUCTS.send(replenished(7, Instant.now()));
+        PRODUCTS.send(replenished(7, TestClock.now()));
         awaitVersion(7);
 
         assertThat(mails(jane, "RESTOCK")).isEqualTo(3);
@@ -295,7 +269,7 @@ class RestockServiceIT {
                         locale.equals("ko")
                                 ? "[Test Cellar] 재입고 안내: Barolo"
                                 : "[Test Cellar] Back in stock: Barolo");
-        assertThat(mail.text()).contains(SHOP + "/products/" + wine);
+        assertThat(mail.text()).contains(SHOP_URL + "/products/" + wine);
         var headers = mail.body().at("/Content/Simple/Headers");
         assertThat(headers.at("/1/Name").asString()).isEqualTo("List-Unsubscribe");
         assertThat(headers.at("/1/Value").asString()).isEqualTo("<" + linkIn(mail) + ">");
@@ -312,11 +286,11 @@ class RestockServiceIT {
             put(customer, wine).expectStatus().isNoContent();
         }
 
-        PRODUCTS.send(replenished(1, Instant.now()));
+        PRODUCTS.send(replenished(1, TestClock.now()));
         awaitMails(lee, "RESTOCK", 1);
-        OUTCOMES.send(completed(newOrder(), Instant.now().plusSeconds(300), false));
+        OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(300), false));
         await().until(() -> subscriptions() == 2);
-        PRODUCTS.send(replenished(3, Instant.now()));
+        PRODUCTS.send(replenished(3, TestClock.now()));
 
         awaitMails(kim, "RESTOCK", 2);
         awaitMails(lee, "RESTOCK", 2);
@@ -326,30 +300,31 @@ class RestockServiceIT {
     @Test
     void an_outcome_that_arrives_again_does_not_end_a_later_notice() {
         register(jane, "en");
-        var order = new OrderId(UuidCreator.getTimeOrderedEpoch(Instant.now().minusSeconds(60)));
-        var completed = completed(order, Instant.now().plusSeconds(300), false);
+        var order = new OrderId(UuidCreator.getTimeOrderedEpoch(TestClock.now().minusSeconds(60)));
+        var completed = completed(order, TestClock.now().plusSeconds(300), false);
         OUTCOMES.send(completed);
         awaitMails(jane, "ORDER_ACCEPTED", 1);
         put(wine).expectStatus().isNoContent();
 
         OUTCOMES.send(completed);
-        OUTCOMES.sendAfter(completed, lost(jane, newProduct(), newOrder(), Instant.now()));
+        OUTCOMES.sendAfter(completed, lost(jane, newProduct(), newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
 
         assertThat(isSubscribed()).isTrue();
     }
 
     @Test
-    void without_the_setting_only_customers_who_ask_get_a_notice() {
+    void without_the_setting_only_customers_who_ask_get_a_notice(@Autowired MailLocks locks) {
         var askedOnly =
                 new RestockNotices(
                         restockSubscriptions,
                         mails,
                         new RestockSettings(false, 3),
-                        Clock.systemUTC());
+                        TestClock.RUNNING,
+                        locks);
 
         transaction.executeWithoutResult(
-                _ -> askedOnly.outOfStock(List.of(lost(jane, newOrder(), Instant.now()))));
+                _ -> askedOnly.outOfStock(List.of(lost(jane, newOrder(), TestClock.now()))));
 
         assertThat(subscriptions()).isZero();
     }
@@ -358,7 +333,7 @@ class RestockServiceIT {
     void a_restock_after_the_order_is_announced_in_any_order_of_arrival() {
         register(jane, "en");
         var order = newOrder();
-        var canceledAt = Instant.now();
+        var canceledAt = TestClock.now();
         PRODUCTS.send(replenished(1, canceledAt.plusSeconds(2)));
         awaitVersion(1);
 
@@ -375,24 +350,24 @@ class RestockServiceIT {
     @Test
     void a_restock_before_the_order_is_not_announced_but_the_next_one_is() {
         register(jane, "en");
-        var restock = Instant.now().minusSeconds(60);
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        var restock = TestClock.now().minusSeconds(60);
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
 
         PRODUCTS.send(replenished(1, restock));
         awaitVersion(1);
         assertThat(mails(jane, "RESTOCK")).as("it was gone again when she ordered").isZero();
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 2);
         assertThat(mails(jane, "RESTOCK")).isZero();
-        PRODUCTS.send(replenished(2, Instant.now()));
+        PRODUCTS.send(replenished(2, TestClock.now()));
 
         awaitMails(jane, "RESTOCK", 1);
     }
 
     @Test
     void a_restock_between_the_order_and_its_cancellation_is_announced() {
-        var placed = Instant.now().minusSeconds(60);
+        var placed = TestClock.now().minusSeconds(60);
         var order = new OrderId(UuidCreator.getTimeOrderedEpoch(placed));
         register(jane, "en");
         PRODUCTS.send(replenished(1, placed.plusSeconds(30)));
@@ -400,7 +375,7 @@ class RestockServiceIT {
 
         OUTCOMES.send(lost(jane, order, placed.plusSeconds(50)));
         awaitMails(jane, "RESTOCK", 1);
-        PRODUCTS.send(replenished(2, Instant.now()));
+        PRODUCTS.send(replenished(2, TestClock.now()));
 
         awaitMails(jane, "RESTOCK", 2);
     }
@@ -409,7 +384,7 @@ class RestockServiceIT {
     void concurrent_orders_and_restocks_lead_to_one_mail_each()
             throws InterruptedException, ExecutionException {
         var wines = IntStream.range(0, 60).mapToObj(_ -> newProduct()).toList();
-        var canceledAt = Instant.now().truncatedTo(ChronoUnit.MICROS);
+        var canceledAt = TestClock.now().truncatedTo(ChronoUnit.MICROS);
         try (var threads = Executors.newFixedThreadPool(3)) {
             for (var one : wines) {
                 var start = new CyclicBarrier(3);
@@ -444,7 +419,7 @@ class RestockServiceIT {
     @Test
     @Tag("nightly")
     void thousands_of_subscribers_get_one_mail_each() {
-        var canceledAt = Instant.now();
+        var canceledAt = TestClock.now();
         var lost =
                 IntStream.range(0, 5_050)
                         .mapToObj(_ -> lost(newCustomer(), wine, newOrder(), canceledAt))
@@ -463,13 +438,13 @@ class RestockServiceIT {
     @Test
     void a_customer_who_has_left_has_no_subscriptions() {
         register(jane, "en");
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         await().until(() -> subscriptions() == 1);
 
-        USERS.send(new CustomerLeft(jane, 2, Instant.now()));
+        USERS.send(new CustomerLeft(jane, 2, TestClock.now()));
 
         await().until(() -> subscriptions() == 0);
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         await().until(() -> mails(jane, "OUT_OF_STOCK") == 2);
         assertThat(subscriptions()).isZero();
     }
@@ -487,13 +462,13 @@ class RestockServiceIT {
         delete(wine).expectStatus().isNoContent();
         delete(wine).expectStatus().isNoContent();
         assertThat(isSubscribed()).isFalse();
-        PRODUCTS.send(replenished(1, Instant.now()));
+        PRODUCTS.send(replenished(1, TestClock.now()));
         awaitVersion(1);
         assertThat(mails(jane, "RESTOCK")).isZero();
 
         put(wine).expectStatus().isNoContent();
         // A restock shortly before the request may arrive after it.
-        PRODUCTS.send(replenished(2, Instant.now().minusSeconds(5)));
+        PRODUCTS.send(replenished(2, TestClock.now().minusSeconds(5)));
 
         awaitMails(jane, "RESTOCK", 1);
     }
@@ -564,16 +539,16 @@ class RestockServiceIT {
         assertThat(confirm(link)).contains(korean ? "이미 해지되었습니다" : "You are already unsubscribed");
 
         // Losing again does not subscribe, whichever of the two is heard first.
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 2);
-        PRODUCTS.send(replenished(2, Instant.now().plusSeconds(1)));
+        PRODUCTS.send(replenished(2, TestClock.now().plusSeconds(1)));
         awaitVersion(2);
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 3);
         assertThat(mails(jane, "RESTOCK")).isEqualTo(1);
 
         put(wine).expectStatus().isNoContent();
-        PRODUCTS.send(replenished(3, Instant.now().plusSeconds(1)));
+        PRODUCTS.send(replenished(3, TestClock.now().plusSeconds(1)));
         awaitMails(jane, "RESTOCK", 2);
     }
 
@@ -656,9 +631,9 @@ class RestockServiceIT {
     @Test
     void the_link_withdraws_a_mail_that_is_not_sent_yet() {
         // Without the customer's address the mail is not sent yet.
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         await().until(() -> subscriptions() == 1);
-        PRODUCTS.send(replenished(1, Instant.now()));
+        PRODUCTS.send(replenished(1, TestClock.now()));
         await().until(() -> mails(jane, "RESTOCK") == 1);
 
         confirm(pathOf(jane));
@@ -670,7 +645,7 @@ class RestockServiceIT {
     void a_customer_who_has_left_can_still_follow_the_link() {
         register(jane, "en");
         var link = linkIn(tellOfARestock());
-        USERS.send(new CustomerLeft(jane, 2, Instant.now()));
+        USERS.send(new CustomerLeft(jane, 2, TestClock.now()));
         await().until(() ->
                 jdbc.sql("select has_left from customer where id = :id")
                         .param("id", jane.value())
@@ -695,7 +670,7 @@ class RestockServiceIT {
     void a_customer_gets_a_mail_for_each_step_of_a_paid_order(String locale) {
         register(jane, locale);
         var order = newOrder();
-        var now = Instant.now();
+        var now = TestClock.now();
 
         ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, purchase(2, 170_000)));
         ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, purchase(2, 170_000)));
@@ -750,7 +725,7 @@ class RestockServiceIT {
     void a_served_order_from_the_queue_has_a_mail_of_its_own() {
         register(jane, "en");
 
-        OUTCOMES.send(completed(newOrder(), Instant.now().plusSeconds(1), true));
+        OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(1), true));
 
         awaitMails(jane, "RESERVATION_SERVED", 1);
         assertThat(SES.mailsTo(address(jane)).getFirst().subject()).contains("It is your turn");
@@ -760,7 +735,7 @@ class RestockServiceIT {
     void a_winner_who_goes_on_to_pay_is_not_asked_to() {
         register(jane, "en");
         var order = newOrder();
-        var now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        var now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
         OUTCOMES.send(won(order, now.plusSeconds(300)));
         await().until(() -> mails(jane, "ORDER_ACCEPTED") == 1);
 
@@ -775,8 +750,12 @@ class RestockServiceIT {
     void a_winner_who_walks_away_or_has_a_day_to_pay_is_asked_to_pay() {
         register(jane, "en");
 
-        OUTCOMES.send(won(newOrder(), Instant.now().plusSeconds(2)));
-        OUTCOMES.send(won(newOrder(), Instant.now().plus(Duration.ofDays(1))));
+        OUTCOMES.send(won(newOrder(), TestClock.now().plusSeconds(300)));
+        OUTCOMES.send(won(newOrder(), TestClock.now().plus(Duration.ofDays(1))));
+        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 2);
+        awaitMails(jane, "ORDER_ACCEPTED", 1);
+
+        TestClock.RUNNING.advance(Duration.ofSeconds(30));
 
         awaitMails(jane, "ORDER_ACCEPTED", 2);
     }
@@ -787,7 +766,7 @@ class RestockServiceIT {
     void a_customer_who_has_not_paid_is_reminded_a_minute_before_the_deadline() {
         register(jane, "en");
         var order = newOrder();
-        var dueAt = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
+        var dueAt = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
 
         OUTCOMES.send(completed(order, dueAt, false));
         awaitMails(jane, "ORDER_ACCEPTED", 1);
@@ -795,16 +774,15 @@ class RestockServiceIT {
         assertThat(statusOf(jane, "PAYMENT_REMINDER")).isEqualTo("PENDING");
         assertThat(
                         jdbc.sql(
-                                        """
-                                        update mail set due_at = now()
-                                        where cause = :order and kind = 'PAYMENT_REMINDER'
-                                        returning asked_at
-                                        """)
+                                        "select due_at from mail where cause = :order and kind = 'PAYMENT_REMINDER'")
                                 .param("order", order.toString())
                                 .query(OffsetDateTime.class)
                                 .single()
                                 .toInstant())
                 .isEqualTo(dueAt.minusSeconds(60));
+
+        TestClock.RUNNING.advanceTo(dueAt.minusSeconds(60));
+
         awaitMails(jane, "PAYMENT_REMINDER", 1);
         assertThat(SES.mailsTo(address(jane)).getLast().subject()).contains("Please pay by");
     }
@@ -813,8 +791,8 @@ class RestockServiceIT {
     void more_time_to_pay_moves_the_reminder_and_the_deadline_in_later_mails() {
         register(jane, "en");
         var order = newOrder();
-        var dueAt = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
-        var later = Instant.parse("2036-03-05T05:05:37Z");
+        var dueAt = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
+        var later = Instant.parse("2096-03-05T05:05:37Z");
         OUTCOMES.send(completed(order, dueAt, false));
         await().until(() -> mails(jane, "PAYMENT_REMINDER") == 1);
 
@@ -836,8 +814,7 @@ class RestockServiceIT {
         OUTCOMES.send(ended(order, CancelReason.PAYMENT_TIMEOUT));
         awaitMails(jane, "ORDER_TIMED_OUT", 1);
         assertThat(SES.mailsTo(address(jane)))
-                .anyMatch(
-                        mail -> mail.text().contains("payment by Wednesday, 5 March 2036, 14:05"));
+                .anyMatch(mail -> mail.text().contains("payment by Monday, 5 March 2096, 14:05"));
     }
 
     @Test
@@ -847,18 +824,19 @@ class RestockServiceIT {
         var authorized = newOrder();
         var cancelling = newOrder();
         var canceled = newOrder();
-        var dueAt = Instant.now().plusSeconds(600);
+        var dueAt = TestClock.now().plusSeconds(600);
         for (var order : List.of(paid, authorized, cancelling, canceled)) {
             OUTCOMES.send(completed(order, dueAt, false));
         }
         await().until(() -> mails(jane, "PAYMENT_REMINDER") == 4);
         awaitMails(jane, "ORDER_ACCEPTED", 4);
 
-        ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), purchase(2, 170_000)));
-        ORDERS.send(new PaymentAuthorized(authorized, 4, Instant.now()));
+        ORDERS.send(
+                new OrderPaid(paid, 5, jane, 2, 170_000, TestClock.now(), purchase(2, 170_000)));
+        ORDERS.send(new PaymentAuthorized(authorized, 4, TestClock.now()));
         ORDERS.send(
                 new OrderCancelRequested(
-                        cancelling, 4, CancelReason.CUSTOMER_REQUEST, null, Instant.now(), null));
+                        cancelling, 4, CancelReason.CUSTOMER_REQUEST, null, TestClock.now(), null));
         OUTCOMES.send(ended(canceled, CancelReason.OPERATOR));
 
         await().until(() -> withdrawn(jane) == 4);
@@ -878,8 +856,9 @@ class RestockServiceIT {
         register(jane, "en");
         var paid = newOrder();
         var authorized = newOrder();
-        ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, Instant.now(), purchase(2, 170_000)));
-        ORDERS.send(new PaymentAuthorized(authorized, 4, Instant.now()));
+        ORDERS.send(
+                new OrderPaid(paid, 5, jane, 2, 170_000, TestClock.now(), purchase(2, 170_000)));
+        ORDERS.send(new PaymentAuthorized(authorized, 4, TestClock.now()));
         await().until(() ->
                 jdbc.sql("select count(*) from settled_cause where cause in (:causes)")
                                 .param("causes", List.of(paid.toString(), authorized.toString()))
@@ -887,7 +866,7 @@ class RestockServiceIT {
                                 .single()
                         == 2);
 
-        var dueAt = Instant.now().plusSeconds(600);
+        var dueAt = TestClock.now().plusSeconds(600);
         OUTCOMES.send(completed(paid, dueAt, false));
         OUTCOMES.send(completed(authorized, dueAt, false));
 
@@ -904,7 +883,7 @@ class RestockServiceIT {
     void there_is_no_reminder_within_two_minutes_of_the_deadline() {
         register(jane, "en");
 
-        OUTCOMES.send(completed(newOrder(), Instant.now().plusSeconds(119), false));
+        OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(119), false));
 
         awaitMails(jane, "ORDER_ACCEPTED", 1);
         assertThat(mails(jane, "PAYMENT_REMINDER")).isZero();
@@ -919,9 +898,9 @@ class RestockServiceIT {
     }
 
     private SesServer.Request tellOfARestock() {
-        OUTCOMES.send(lost(jane, newOrder(), Instant.now()));
+        OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
-        PRODUCTS.send(replenished(1, Instant.now()));
+        PRODUCTS.send(replenished(1, TestClock.now()));
         awaitMails(jane, "RESTOCK", 1);
         return restockMailTo(jane);
     }
@@ -929,7 +908,13 @@ class RestockServiceIT {
     private void register(CustomerId customer, String locale) {
         USERS.send(
                 new CustomerRegistered(
-                        customer, 1, address(customer), "Jane", locale, Instant.now(), CONFIRMED));
+                        customer,
+                        1,
+                        address(customer),
+                        "Jane",
+                        locale,
+                        TestClock.now(),
+                        CONFIRMED));
         await().until(() ->
                 jdbc.sql("select count(*) from customer where id = :id")
                                 .param("id", customer.value())
@@ -960,7 +945,7 @@ class RestockServiceIT {
     }
 
     private OrderCanceled ended(OrderId order, CancelReason reason) {
-        return new OrderCanceled(order, 9, jane, reason, List.of(), null, null, Instant.now());
+        return new OrderCanceled(order, 9, jane, reason, List.of(), null, null, TestClock.now());
     }
 
     private Instant requestToPayDueAt(OrderId order) {
@@ -1050,7 +1035,7 @@ class RestockServiceIT {
 
     private String page(HttpMethod method, String link) {
         return http.method(method)
-                .uri(link.replace(SHOP, ""))
+                .uri(link.replace(SHOP_URL, ""))
                 .accept(MediaType.TEXT_HTML, MediaType.ALL)
                 .exchange()
                 .expectStatus()
@@ -1066,7 +1051,7 @@ class RestockServiceIT {
 
     /// Where a link to end this wine's mails leads.
     private String pathOf(CustomerId customer) {
-        return TestLinks.at(SHOP).to(customer, wine).toString().replace(SHOP, "");
+        return TestLinks.at(SHOP_URL).to(customer, wine).toString().replace(SHOP_URL, "");
     }
 
     private static String linkIn(SesServer.Request mail) {
@@ -1084,8 +1069,8 @@ class RestockServiceIT {
 
     /// Waits until so many mails of a kind have left.
     private void awaitMails(CustomerId customer, String kind, int count) {
-        await(count + " mails " + kind)
-                .atMost(Duration.ofSeconds(20))
+        sending.await()
+                .alias(count + " mails " + kind)
                 .until(() ->
                         count(
                                         """
@@ -1165,7 +1150,7 @@ class RestockServiceIT {
     }
 
     private static OrderId newOrder() {
-        return new OrderId(UuidCreator.getTimeOrderedEpoch());
+        return new OrderId(UuidCreator.getTimeOrderedEpoch(TestClock.now()));
     }
 
     private static ProductId newProduct() {

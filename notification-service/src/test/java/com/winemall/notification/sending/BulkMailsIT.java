@@ -164,8 +164,7 @@ class BulkMailsIT {
         writeMails(customer, 15);
         database.write(List.of(mail(customer, paid)));
 
-        var writer = TestEmails.writer(TestSettings.with(Map.of()));
-        var sent = claim(50).stream().map(writer::write).toList();
+        var sent = claim(50).stream().map(TestEmails.WRITER::write).toList();
 
         assertThat(sent)
                 .hasSize(MailAllowances.UNCONFIRMED_MAX + 1)

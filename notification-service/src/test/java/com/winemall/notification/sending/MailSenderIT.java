@@ -13,6 +13,7 @@ import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.OpenTransaction;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.SendResult;
@@ -20,6 +21,7 @@ import com.winemall.notification.sending.MailClaims.Attempt;
 import com.winemall.notification.sending.TestEmailGateway.Received;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.web.Paging;
+import com.winemall.test.LockWaits;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -359,6 +361,53 @@ class MailSenderIT {
     }
 
     @Test
+    void the_results_of_other_mails_are_stored_while_a_consumer_has_locked_one() {
+        var gate = new CountDownLatch(1);
+        var mails = mails(3);
+        database.write(mails);
+        gateway.answer(_ -> {
+            open(gate);
+            return new SendResult.Sent("a");
+        });
+
+        try (var _ = TestSender.start(database, gateway, settings(Map.of()));
+                var consumer = new OpenTransaction(database.transaction)) {
+            await().until(() -> gateway.received().size() == 3);
+            consumer.run(() -> database.mails.addFeedback(mails.get(1).id(), "locked"));
+            gate.countDown();
+            await().until(() ->
+                    database.count(MailStatus.SENT) == 2 && LockWaits.exist(database.jdbc));
+        }
+
+        assertThat(database.count(MailStatus.SENT)).isEqualTo(3);
+        assertThat(gateway.received()).hasSize(3);
+    }
+
+    @Test
+    void other_mails_are_sent_while_a_consumer_has_locked_a_claimed_one() {
+        var gate = new CountDownLatch(1);
+        var mails = mails(3);
+        database.write(mails);
+        EmailWriter writer =
+                claimed -> {
+                    open(gate);
+                    return TestEmails.WRITER.write(claimed);
+                };
+
+        try (var _ = TestSender.start(database, writer, gateway, settings(Map.of()));
+                var consumer = new OpenTransaction(database.transaction)) {
+            await().until(() -> database.count(MailStatus.SENDING) == 3);
+            consumer.run(() -> database.mails.addFeedback(mails.get(1).id(), "locked"));
+            gate.countDown();
+            await().until(() ->
+                    database.count(MailStatus.SENT) == 2 && LockWaits.exist(database.jdbc));
+            assertThat(gateway.received()).hasSize(2);
+        }
+
+        assertThat(database.count("status = 'SENT' and attempts = 1")).isEqualTo(3);
+    }
+
+    @Test
     void a_slow_mail_does_not_delay_the_others() {
         var gate = new CountDownLatch(1);
         var slow = mailTo(database.customer("ko"));
@@ -456,13 +505,12 @@ class MailSenderIT {
         var broken = mailTo(database.customer("ko"));
         var mail = mailTo(database.customer("en"));
         database.write(List.of(broken, mail));
-        var emails = TestEmails.writer(settings);
         EmailWriter writer =
                 claimed -> {
                     if (claimed.id().equals(broken.id())) {
                         throw new IllegalStateException("no such variable");
                     }
-                    return emails.write(claimed);
+                    return TestEmails.WRITER.write(claimed);
                 };
 
         try (var _ = TestSender.start(database, writer, gateway, settings)) {

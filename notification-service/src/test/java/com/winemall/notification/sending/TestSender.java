@@ -56,6 +56,7 @@ final class TestSender implements AutoCloseable {
                         results,
                         settings,
                         metrics,
+                        TestClock.RUNNING,
                         new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4));
         starts.start();
         results.start();
@@ -78,7 +79,7 @@ final class TestSender implements AutoCloseable {
 
     static TestSender start(
             MailDatabase database, MailClaims mails, EmailGateway gateway, MailSettings settings) {
-        return new TestSender(database, mails, TestEmails.writer(settings), gateway, settings);
+        return new TestSender(database, mails, TestEmails.WRITER, gateway, settings);
     }
 
     static TestSender start(

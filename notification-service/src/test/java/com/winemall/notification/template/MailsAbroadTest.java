@@ -75,7 +75,7 @@ class MailsAbroadTest {
                                     Currency.getInstance("EUR"),
                                     14));
 
-    private final MustacheEmailWriter writer =
+    private static final MustacheEmailWriter WRITER =
             new MustacheEmailWriter(
                     TestSettings.SHOP,
                     () -> FRENCH_SHOP,
@@ -115,7 +115,7 @@ class MailsAbroadTest {
     }
 
     private Email write(MailKind kind, MailContent content, Language language) {
-        return writer.write(
+        return WRITER.write(
                 claimed(kind, content, new Recipient("ada@b.example", "Ada", language)));
     }
 

@@ -63,7 +63,7 @@ class MustacheEmailWriterTest {
 
     private static final MailSettings SETTINGS = TestSettings.with(Map.of());
 
-    private final MustacheEmailWriter writer =
+    private static final MustacheEmailWriter WRITER =
             new MustacheEmailWriter(
                     TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS));
 
@@ -110,10 +110,10 @@ class MustacheEmailWriterTest {
                                 List.of(new OfferMail.Share(WINE, null, 2, price, 6, null)),
                                 null,
                                 Instant.EPOCH))) {
-            var english = writer.write(claimed(offer, JANE));
+            var english = WRITER.write(claimed(offer, JANE));
             assertThat(english.subject()).contains("2 cases of 6 bottles are");
             assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
-            assertThat(writer.write(claimed(offer, HANEUL)).html())
+            assertThat(WRITER.write(claimed(offer, HANEUL)).html())
                     .contains("6병들이 2묶음", "한 묶음에 600,000원");
         }
     }
@@ -141,7 +141,7 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferMail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
                         new OfferMail.AllocationReminder("Spring", shares, 4, Instant.EPOCH))) {
-            var email = writer.write(claimed(offer, recipient(language)));
+            var email = WRITER.write(claimed(offer, recipient(language)));
 
             assertThat(email.subject()).endsWith(": Spring");
             assertThat(email.text())
@@ -160,9 +160,9 @@ class MustacheEmailWriterTest {
     @Test
     void operators_read_a_mail_without_its_secrets() {
         var reset = "{\"token\":\"a-token\"}";
-        var unsent = writer.write(claimed(new AccountMail.PasswordReset("a-token"), JANE));
+        var unsent = WRITER.write(claimed(new AccountMail.PasswordReset("a-token"), JANE));
 
-        var text = writer.read(MailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
+        var text = WRITER.read(MailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
 
         assertThat(text).isEqualTo(unsent.text().replace("a-token", "…"));
     }
@@ -345,15 +345,15 @@ class MustacheEmailWriterTest {
         var coupon = new OfferMail.QueueJoined("Spring", 3, "/coupons", true, null);
         var closed = new OfferMail.QueueClosed("Noon", false, null);
 
-        assertThat(writer.write(claimed(wine, JANE)).text())
+        assertThat(WRITER.write(claimed(wine, JANE)).text())
                 .contains("queue for Noon <Sale>, as number 12.", "we will set the wine aside")
                 .contains("https://shop.winemall.test/events/1")
                 .doesNotContain("coupon");
-        assertThat(writer.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
-        assertThat(writer.write(claimed(coupon, HANEUL)).text())
+        assertThat(WRITER.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
+        assertThat(WRITER.write(claimed(coupon, HANEUL)).text())
                 .contains("Spring의 대기 순번은 3번입니다.", "쿠폰을 이메일로 보내 드립니다.");
-        assertThat(writer.write(claimed(closed, JANE)).text()).contains("no bottle left for you");
-        assertThat(writer.write(claimed(closed, HANEUL)).text()).contains("와인이 남지 않았습니다.");
+        assertThat(WRITER.write(claimed(closed, JANE)).text()).contains("no bottle left for you");
+        assertThat(WRITER.write(claimed(closed, HANEUL)).text()).contains("와인이 남지 않았습니다.");
     }
 
     @Test
@@ -407,13 +407,13 @@ class MustacheEmailWriterTest {
                         new OfferMail.WishNotGranted("Spring", null));
 
         for (MailContent offer : offers) {
-            var email = writer.write(claimed(offer, recipient(language)));
+            var email = WRITER.write(claimed(offer, recipient(language)));
             assertThat(List.of(email.text(), email.html()))
                     .allSatisfy(it ->
                             assertThat(it).contains("Spring", "29,000", "2099", "/allocations"));
         }
         for (MailContent refusal : refusals) {
-            assertThat(writer.write(claimed(refusal, recipient(language))).html())
+            assertThat(WRITER.write(claimed(refusal, recipient(language))).html())
                     .contains("Spring");
         }
     }
@@ -792,17 +792,17 @@ class MustacheEmailWriterTest {
         var invitation = new AccountMail.StaffInvitation("one-time_token");
 
         for (var staff : List.of(KOREAN_STAFF, ENGLISH_STAFF)) {
-            assertThat(writer.write(claimed(invitation, staff)).text())
+            assertThat(WRITER.write(claimed(invitation, staff)).text())
                     .contains("https://shop.winemall.test/staff-invitation?token=one-time_token\n")
                     .contains("https://shop.winemall.test/forgot\n")
                     .contains(staff.address());
-            assertThat(writer.write(claimed(confirmation, staff)).text())
+            assertThat(WRITER.write(claimed(confirmation, staff)).text())
                     .contains("https://shop.winemall.test/confirm?token=one-time_token\n")
                     .contains(staff.address());
-            assertThat(writer.write(claimed(reset, staff)).text())
+            assertThat(WRITER.write(claimed(reset, staff)).text())
                     .contains("https://shop.winemall.test/reset?token=one-time_token\n");
             assertThat(
-                            writer.write(
+                            WRITER.write(
                                             claimed(
                                                     AccountMail.EmailChange.to(
                                                             "haneul.kim@evil.example"),
@@ -898,8 +898,8 @@ class MustacheEmailWriterTest {
         var facts =
                 new OfferMail.CouponArrived("봄 <와인>", new CouponCode("01AB-34CD-56EF-78GH"), DUE);
 
-        var korean = writer.write(claimed(facts, HANEUL));
-        var english = writer.write(claimed(facts, JANE));
+        var korean = WRITER.write(claimed(facts, HANEUL));
+        var english = WRITER.write(claimed(facts, JANE));
 
         assertThat(korean.subject()).isEqualTo("[Test Cellar] 쿠폰이 도착했습니다: 봄 <와인>");
         assertThat(korean.text())
@@ -920,11 +920,11 @@ class MustacheEmailWriterTest {
     void a_release_that_is_called_off_has_the_merchants_words() {
         var facts = new OfferMail.SaleCalledOff("Noon", "The <pallet> fell.", null, false);
 
-        var english = writer.write(claimed(facts, JANE));
+        var english = WRITER.write(claimed(facts, JANE));
 
         assertThat(english.subject()).endsWith("called off: Noon");
         assertThat(english.text()).contains("\nThe <pallet> fell.\n", "refunded in full");
-        assertThat(writer.write(claimed(facts, HANEUL)).html())
+        assertThat(WRITER.write(claimed(facts, HANEUL)).html())
                 .contains("The &lt;pallet&gt; fell.", "전액 환불");
     }
 
@@ -972,7 +972,7 @@ class MustacheEmailWriterTest {
     void an_order_has_the_number_that_its_page_shows() {
         var order = new OrderId(UUID.fromString("018f0000-0000-7000-8000-00007f50d1a6"));
 
-        var email = writer.write(claimed(new AccountMail.BecameVip(order), JANE));
+        var email = WRITER.write(claimed(new AccountMail.BecameVip(order), JANE));
 
         assertThat(email.text()).contains("Order number: 7F50 D1A6\n");
     }
@@ -1008,7 +1008,7 @@ class MustacheEmailWriterTest {
         boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
-            var email = writer.write(claimed(content, recipient(language)));
+            var email = WRITER.write(claimed(content, recipient(language)));
 
             assertThat(List.of(email.text(), email.html()))
                     .allSatisfy(body ->
@@ -1022,7 +1022,7 @@ class MustacheEmailWriterTest {
     void a_mail_about_a_sale_also_has_the_merchants_name_for_it() {
         var offer = new OfferMail.AllocationWithdrawn("Spring", LocalizedText.of("Gaja", "가야"));
 
-        var email = writer.write(claimed(offer, JANE));
+        var email = WRITER.write(claimed(offer, JANE));
 
         assertThat(email.subject()).endsWith("Gaja");
         assertThat(email.text()).contains("Sale: Spring\n");
@@ -1146,10 +1146,10 @@ class MustacheEmailWriterTest {
         var reader = new Recipient("ludoviko@example.com", null, esperanto);
         var wine = LocalizedText.of("Red wine").with(esperanto, "Ruĝa vino");
 
-        var translated = writer.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
-        var withoutSentence = writer.write(claimed(canceled(CancelReason.OPERATOR), reader));
+        var translated = WRITER.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
+        var withoutSentence = WRITER.write(claimed(canceled(CancelReason.OPERATOR), reader));
         var withoutTemplate =
-                writer.write(claimed(new OfferMail.WishNotGranted("Spring", wine), reader));
+                WRITER.write(claimed(new OfferMail.WishNotGranted("Spring", wine), reader));
 
         assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
         assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");
@@ -1162,7 +1162,7 @@ class MustacheEmailWriterTest {
         var message = "Dear all,\n\nTom & Jerry say:\n  *sorry*";
 
         var email =
-                writer.write(
+                WRITER.write(
                         claimed(
                                 new OfferMail.SaleCalledOff("Red &\nWhite", message, null, false),
                                 JANE));
@@ -1172,7 +1172,7 @@ class MustacheEmailWriterTest {
     }
 
     private Email write(MailContent facts, Recipient recipient) {
-        var email = writer.write(claimed(facts, recipient));
+        var email = WRITER.write(claimed(facts, recipient));
         assertThat(email.kind()).isEqualTo(facts.kind());
         assertThat(email.text()).containsAnyOf(ORDER.toString(), ORDER.number());
         assertThat(email.html())

@@ -1,16 +1,17 @@
 package com.winemall.notification.template;
 
-import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.sending.EmailWriter;
+import java.util.Map;
 
 /// Access to the real templates from other packages.
 public final class TestEmails {
 
-    private TestEmails() {}
+    public static final EmailWriter WRITER =
+            new MustacheEmailWriter(
+                    TestSettings.SHOP,
+                    () -> TestSettings.KOREAN_SHOP,
+                    TestLinks.of(TestSettings.with(Map.of())));
 
-    public static EmailWriter writer(MailSettings settings) {
-        return new MustacheEmailWriter(
-                TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(settings));
-    }
+    private TestEmails() {}
 }

@@ -137,7 +137,6 @@ class UnsubscribeLinksTest {
         return new MailSettings(
                 SETTINGS.from(),
                 SETTINGS.staffLanguage(),
-                SETTINGS.reminderLead(),
                 SETTINGS.pickupReminderLead(),
                 SETTINGS.perSecond(),
                 SETTINGS.beyondShareMax(),

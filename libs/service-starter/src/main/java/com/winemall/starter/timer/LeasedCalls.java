@@ -76,12 +76,18 @@ public abstract class LeasedCalls<T> implements DueRows, SmartLifecycle {
         });
     }
 
+    /// Returns whether a call may still begin. A subclass whose leases have the database's time has
+    /// to check them there instead.
+    protected boolean mayCall(Instant leaseEnd) {
+        return clock.instant().isBefore(leaseEnd);
+    }
+
     private void callOnce(T row, Instant leaseEnd) {
         permits.acquireUninterruptibly();
         try {
             // If the lease ended while this call waited for a permit, another instance may have
             // leased the row, so the call is skipped.
-            if (clock.instant().isBefore(leaseEnd)) {
+            if (mayCall(leaseEnd)) {
                 call(row);
             }
         } catch (RuntimeException e) {

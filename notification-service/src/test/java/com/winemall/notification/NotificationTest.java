@@ -1,0 +1,33 @@
+package com.winemall.notification;
+
+import com.winemall.notification.bounce.TestSns;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.sending.MailSending;
+import com.winemall.test.RunningClock;
+import com.winemall.test.ServiceTest;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.context.annotation.Import;
+import org.springframework.test.context.TestPropertySource;
+
+/// Runs a test against the one instance of the service that all such tests share. They also share
+/// its database and its clock, so each test has customers, orders and wines of its own.
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+@ServiceTest
+@Import({RunningClock.class, Neighbours.class, TestSns.Verification.class, MailSending.class})
+@TestPropertySource(
+        properties = {
+            "winemall.shop.url=" + Neighbours.SHOP_URL,
+            "winemall.mail.per-second=50",
+            "winemall.mail.unsubscribe.secret=" + TestSettings.SECRET,
+            "winemall.mail.ses.access-key=key",
+            "winemall.mail.ses.secret-key=secret",
+            "winemall.mail.feedback.topics=" + TestSns.TOPIC,
+            "winemall.restock.subscribe-out-of-stock=true",
+            "winemall.webhooks.private-networks=127.0.0.0/8",
+            "winemall.dead-letter-digest.operations-address=ops@example.com"
+        })
+public @interface NotificationTest {}

@@ -1,0 +1,33 @@
+package com.winemall.notification.sending;
+
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.springframework.boot.test.context.TestComponent;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Lets a test wait for mails without waiting for the next run of the sender's timer.
+@TestComponent
+public class MailSending {
+
+    private final MailSender sender;
+    private final TransactionOperations transaction;
+
+    MailSending(MailSender sender, TransactionOperations transaction) {
+        this.sender = sender;
+        this.transaction = transaction;
+    }
+
+    /// Waits for a condition, and sends the mails that are due whenever it does not hold yet.
+    public ConditionFactory await() {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(40))
+                .conditionEvaluationListener(condition -> {
+                    if (!condition.isSatisfied()) {
+                        transaction.executeWithoutResult(_ -> sender.handleDue(sender.batchMax()));
+                    }
+                });
+    }
+}
