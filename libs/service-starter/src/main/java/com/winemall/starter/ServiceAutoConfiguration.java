@@ -1,6 +1,6 @@
 package com.winemall.starter;
 
-import com.github.f4b6a3.uuid.UuidCreator;
+import com.github.f4b6a3.uuid.factory.standard.TimeOrderedEpochFactory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -24,9 +24,10 @@ public class ServiceAutoConfiguration {
         return Clock.tick(Clock.systemUTC(), Duration.of(1, ChronoUnit.MICROS));
     }
 
+    /// Other services read from the id of an order when it was placed, so ids have the clock's time.
     @Bean
-    FreshIds freshIds() {
-        return UuidCreator::getTimeOrderedEpoch;
+    FreshIds freshIds(Clock clock) {
+        return new TimeOrderedEpochFactory(clock)::create;
     }
 
     /// With virtual threads Spring Boot runs all timers on one scheduler thread: one that waits for
