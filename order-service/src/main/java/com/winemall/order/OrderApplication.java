@@ -45,14 +45,11 @@ public class OrderApplication {
 
     @Bean
     Supplier<OrderSettings> orderSettings(
-            CurrentSettings settings,
-            OrderTimes times,
-            PaymentSettings payments,
-            Supplier<PaymentMode> mode) {
+            CurrentSettings settings, PaymentSettings payments, Supplier<PaymentMode> mode) {
         payments.requireChargeable(settings.get().delivery().cost());
         return settings.derive(shop ->
                 new OrderSettings(
-                        times,
+                        OrderTimes.STANDARD,
                         shop.timesToPay(),
                         FulfilmentSettings.of(shop),
                         payments,

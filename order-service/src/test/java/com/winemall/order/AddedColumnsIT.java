@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.OutcomeHandler;
 import com.winemall.test.AddedColumns;
-import java.time.Instant;
+import com.winemall.test.TestClock;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -41,8 +41,8 @@ class AddedColumnsIT {
                 """
                         .formatted(
                                 WINE,
-                                Instant.now().plusSeconds(300),
-                                Instant.now().plusSeconds(600));
+                                TestClock.now().plusSeconds(300),
+                                TestClock.now().plusSeconds(600));
         var event = admin.post("/api/events", plan).expect(201).text("id");
 
         AddedColumns.assertHarmless(database, () -> orderAndCancel(event));

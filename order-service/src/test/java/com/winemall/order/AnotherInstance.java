@@ -1,14 +1,17 @@
 package com.winemall.order;
 
 import com.winemall.settings.LocalMall;
+import com.winemall.test.RunningClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/// A second instance of the service, with the same database, Kafka and Redis as the one under test.
+/// A second instance of the service, with the same database, Kafka, Redis and clock as the one
+/// under test.
 public final class AnotherInstance implements AutoCloseable {
 
     private static final List<String> SHARED =
@@ -32,7 +35,7 @@ public final class AnotherInstance implements AutoCloseable {
         var arguments =
                 settings.entrySet().stream().map(it -> "--" + it.getKey() + "=" + it.getValue());
         context =
-                new SpringApplicationBuilder(OrderApplication.class)
+                new SpringApplicationBuilder(OrderApplication.class, SharedClock.class)
                         .run(arguments.toArray(String[]::new));
     }
 
@@ -44,4 +47,8 @@ public final class AnotherInstance implements AutoCloseable {
     public void close() {
         context.close();
     }
+
+    /// As a source of its own, [RunningClock] would get the same bean name as its clock.
+    @Import(RunningClock.class)
+    static class SharedClock {}
 }

@@ -68,9 +68,7 @@ class ArchitectureTest {
                                             "java.util..",
                                             "org.jspecify..",
                                             "jakarta.validation.constraints",
-                                            "com.fasterxml.jackson.annotation",
-                                            "org.springframework.boot.context.properties..",
-                                            "org.springframework.validation.annotation")
+                                            "com.fasterxml.jackson.annotation")
                                     .or(
                                             JavaClass.Predicates.belongToAnyOf(
                                                     Grade.class,

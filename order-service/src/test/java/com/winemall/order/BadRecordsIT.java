@@ -18,14 +18,15 @@ import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.test.BadRecords;
+import com.winemall.test.TestClock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,7 +48,9 @@ class BadRecordsIT {
     }
 
     @Test
-    void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled() {
+    void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled(
+            @Autowired ShortenedTimeouts timeouts) {
+        timeouts.shorten();
         var event = new SaleId(anEvent());
 
         records.assertDeadLettersOnEveryTopic(
@@ -57,12 +60,12 @@ class BadRecordsIT {
                         Topics.ORDER_REPLIES.name(),
                         new AllotmentReturned(new CommandId(event + "/return"), event, 1),
                         Topics.USER_EVENTS.name(),
-                        new CustomerLeft(new CustomerId(UUID.randomUUID()), 2, Instant.now()),
+                        new CustomerLeft(new CustomerId(UUID.randomUUID()), 2, TestClock.now()),
                         Topics.PRODUCT_EVENTS.name(),
                         new PackSizeChanged(new ProductId(UUID.randomUUID()), 1, 6),
                         Topics.ORDER_ENTRIES.name(),
                         new EntryDecided(
-                                event, customer.id(), "SOLD_OUT", null, null, Instant.now()),
+                                event, customer.id(), "SOLD_OUT", null, null, TestClock.now()),
                         Topics.COUPON_EVENTS.name(),
                         new CouponQueued(
                                 new CampaignId(UUID.randomUUID()),
@@ -70,7 +73,7 @@ class BadRecordsIT {
                                 1,
                                 1,
                                 null,
-                                Instant.now())));
+                                TestClock.now())));
     }
 
     @Test
@@ -104,7 +107,7 @@ class BadRecordsIT {
 
     /// Its units are needed tomorrow.
     private UUID anEvent() {
-        var tomorrow = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
+        var tomorrow = TestClock.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
         var plan =
                 """
                 {"name":"Tomorrow's","productId":"%s","quantity":1,"startsAt":"%s","endsAt":"%s"}

@@ -15,6 +15,8 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.List;
@@ -241,9 +243,7 @@ class OrderingIT {
         assertThat(shop.get(order).text("reason")).isEqualTo("PAYMENT_TIMEOUT");
         saga.await(order, PaymentTimedOut.class);
 
-        jdbc.sql("update customer_order set due_at = due_at - interval '1 hour' where id = ?")
-                .param(order.value())
-                .update();
+        TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
         saga.await(2, order, PaymentTimedOut.class);
 
         saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);

@@ -1,10 +1,12 @@
 package com.winemall.order;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.Topics;
 import com.winemall.test.OtherVersions;
+import com.winemall.test.TestClock;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -58,9 +60,11 @@ class OtherVersionsIT {
         assertThat(refused).isEmpty();
     }
 
-    /// Other tests audit all orders, and these have no payments.
+    /// Other tests audit all orders, and these have no payments. The random ids of the sales would
+    /// come before the newest sale of another test.
     @AfterEach
-    void delete_orders() {
+    void delete_orders_and_sales() {
+        jdbc.sql("delete from sale where name = 'of version 1'").update();
         jdbc.sql(
                         """
                         delete from customer_order
@@ -79,9 +83,10 @@ class OtherVersionsIT {
                             delivery_rate, withdrawal_days)
                         values (
                             :id, '0199a0b0-0000-7000-8000-000000000002', :status, '[]', 'RESERVE',
-                            now(), 1, now(), now(), '{"prices":[{"cost":0}]}', 7)
+                            :now, 1, :now, :now, '{"prices":[{"cost":0}]}', 7)
                         """)
                 .param("id", order)
+                .param("now", utc(TestClock.now()))
                 .param("status", outcome.equals("OrderStockCommitted") ? "PAYING" : "PENDING")
                 .update();
     }
@@ -93,11 +98,12 @@ class OtherVersionsIT {
                             id, offer_id, name, product_id, quantity, per_customer, waiting_line, starts_at,
                             opens_at, ends_at, status, requests, created_at, due_at)
                         values (
-                            :id, :id, 'of version 1', :id, 500, 1, false, now() + interval '1 hour',
-                            now() + interval '1 hour', now() + interval '2 hours', 'SCHEDULED', 0, now(), now() + interval '1 hour')
+                            :id, :id, 'of version 1', :id, 500, 1, false, :now + interval '1 hour',
+                            :now + interval '1 hour', :now + interval '2 hours', 'SCHEDULED', 0, :now, :now + interval '1 hour')
 
                         """)
                 .param("id", event)
+                .param("now", utc(TestClock.now()))
                 .update();
     }
 }

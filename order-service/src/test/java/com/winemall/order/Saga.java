@@ -1,5 +1,6 @@
 package com.winemall.order;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.ALMAVIVA;
 
 import com.winemall.contracts.CancelReason;
@@ -16,9 +17,9 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
@@ -45,7 +46,7 @@ public final class Saga implements AutoCloseable {
             Duration window) {
         long subtotal = lines.stream().mapToLong(it -> it.unitPrice() * it.quantity()).sum();
         long total = subtotal - discount + deliveryCost;
-        var due = Instant.now().plus(window).truncatedTo(ChronoUnit.MICROS);
+        var due = TestClock.now().plus(window).truncatedTo(ChronoUnit.MICROS);
         return new OrderCompleted(
                 order,
                 3,
@@ -67,7 +68,7 @@ public final class Saga implements AutoCloseable {
     }
 
     public void queue(OrderId order, int position) {
-        var until = Instant.now().plusSeconds(60);
+        var until = TestClock.now().plusSeconds(60);
         send(
                 new OrderAwaitingStock(
                         order,
@@ -95,7 +96,7 @@ public final class Saga implements AutoCloseable {
     public void cancel(OrderId order, CancelReason reason) {
         send(
                 new OrderCanceled(
-                        order, 9, ANY_CUSTOMER, reason, List.of(), null, null, Instant.now()));
+                        order, 9, ANY_CUSTOMER, reason, List.of(), null, null, TestClock.now()));
     }
 
     /// Waits for the first event of this type about the order.
@@ -114,6 +115,13 @@ public final class Saga implements AutoCloseable {
     public <E extends OrderEvent> List<E> await(int count, Class<E> type, Predicate<E> wanted) {
         var found = events.await(count, it -> type.isInstance(it) && wanted.test(type.cast(it)));
         return found.stream().map(type::cast).toList();
+    }
+
+    /// Waits for the first event of this type about the order, which follows a repeated call.
+    public <E extends OrderEvent> E awaitAfterRetry(OrderId order, Class<E> type) {
+        return awaitAsTimePasses()
+                .until(() -> received(type, it -> it.orderId().equals(order)), it -> !it.isEmpty())
+                .getFirst();
     }
 
     /// Those that have arrived so far.

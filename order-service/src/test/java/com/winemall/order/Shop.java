@@ -12,6 +12,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,9 +102,10 @@ public final class Shop implements AutoCloseable {
         return accept(placed());
     }
 
+    /// Lets the time to pay pass, which also ends the test's other unpaid orders.
     public OrderId timedOut() {
-        var order = placed();
-        saga.send(completed(order, DISCOUNT, 0, Duration.ofMillis(200)));
+        var order = accepted();
+        TestClock.RUNNING.advance(WINDOW);
         customer.awaitStatus(order, "TIMEOUT");
         return order;
     }

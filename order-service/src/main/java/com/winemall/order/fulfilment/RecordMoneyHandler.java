@@ -1,13 +1,13 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.DirectPaymentRules;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.PaymentSettings;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
@@ -20,14 +20,14 @@ class RecordMoneyHandler {
     private final Orders orders;
     private final OrderBatches batches;
     private final OrderWatchers watchers;
-    private final PaymentSettings settings;
+    private final AnswerTimeouts timeouts;
 
     RecordMoneyHandler(
-            Orders orders, OrderBatches batches, OrderWatchers watchers, PaymentSettings settings) {
+            Orders orders, OrderBatches batches, OrderWatchers watchers, AnswerTimeouts timeouts) {
         this.orders = orders;
         this.batches = batches;
         this.watchers = watchers;
-        this.settings = settings;
+        this.timeouts = timeouts;
     }
 
     /// @return empty if there is no such order
@@ -35,8 +35,7 @@ class RecordMoneyHandler {
         var outcome = batches.change(id, it -> rule.apply(it.directPayment()));
         if (outcome.orElse(null) instanceof Outcome.Done(var order)
                 && order.status() == OrderStatus.PAYING) {
-            watchers.await(
-                    order, it -> it.status() != OrderStatus.PAYING, settings.answerTimeout());
+            watchers.await(order, it -> it.status() != OrderStatus.PAYING, timeouts.payment());
             return orders.find(id).map(Outcome.Done::new);
         }
         return outcome;

@@ -30,9 +30,9 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
     private final Clock clock;
     private final OrderReader reader;
 
-    Feeds(Orders orders, LiveSettings settings, MeterRegistry meters, Clock clock) {
+    Feeds(Orders orders, MeterRegistry meters, Clock clock) {
         this.clock = clock;
-        this.reader = new OrderReader(orders, settings, meters, clock, this);
+        this.reader = new OrderReader(orders, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
                         () -> open.stream().mapToInt(Feed::subscriberCount).sum())

@@ -31,7 +31,9 @@ final class OrderReader extends Worker {
     private static final long IDLE_LOOK_MILLIS = 200;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final LiveSettings settings;
+    /// A page is sent at most so many orders when it connects.
+    static final int SNAPSHOT_MAX = 50;
+
     private final Orders orders;
     private final Counter reads;
     private final Clock clock;
@@ -43,11 +45,9 @@ final class OrderReader extends Worker {
     /// Each id is in the queue at most once, however often a customer's pages connect.
     private final Set<Id<?>> queued = ConcurrentHashMap.newKeySet();
 
-    OrderReader(
-            Orders orders, LiveSettings settings, MeterRegistry meters, Clock clock, Feeds feeds) {
+    OrderReader(Orders orders, MeterRegistry meters, Clock clock, Feeds feeds) {
         super("live-reader");
 
-        this.settings = settings;
         this.orders = orders;
         this.reads =
                 Counter.builder("winemall.live.reads")
@@ -109,8 +109,7 @@ final class OrderReader extends Worker {
             return;
         }
         reads.increment();
-        orders.currentStatuses(
-                        customers, clock.instant().minus(Feeds.RECENT), settings.snapshotMax())
+        orders.currentStatuses(customers, clock.instant().minus(Feeds.RECENT), SNAPSHOT_MAX)
                 .forEach(order -> feeds.send(update(order)));
     }
 

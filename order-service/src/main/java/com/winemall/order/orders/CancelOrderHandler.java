@@ -5,7 +5,6 @@ import com.winemall.order.orders.core.Cancelled;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.OrderTimes;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,12 +21,12 @@ public class CancelOrderHandler {
 
     private final OrderBatches batches;
     private final OrderWatchers watchers;
-    private final OrderTimes times;
+    private final AnswerTimeouts timeouts;
 
-    CancelOrderHandler(OrderBatches batches, OrderWatchers watchers, OrderTimes times) {
+    CancelOrderHandler(OrderBatches batches, OrderWatchers watchers, AnswerTimeouts timeouts) {
         this.batches = batches;
         this.watchers = watchers;
-        this.times = times;
+        this.timeouts = timeouts;
     }
 
     /// Cancels the order. If a payment is under way, this first waits a few seconds for it to end.
@@ -50,8 +49,8 @@ public class CancelOrderHandler {
         return outcome;
     }
 
-    /// Waits until the order has another status, but at most for [OrderTimes#paymentTimeout].
+    /// Waits until the order has another status, but at most for [AnswerTimeouts#cancellation].
     public void awaitPayment(Order order) {
-        watchers.await(order, it -> it.status() != order.status(), times.paymentTimeout());
+        watchers.await(order, it -> it.status() != order.status(), timeouts.cancellation());
     }
 }

@@ -23,13 +23,11 @@ public class LostOrders {
 
     private final Orders orders;
     private final OrderBatches batches;
-    private final OrderTimes times;
     private final Clock clock;
 
-    LostOrders(Orders orders, OrderBatches batches, OrderTimes times, Clock clock) {
+    LostOrders(Orders orders, OrderBatches batches, Clock clock) {
         this.orders = orders;
         this.batches = batches;
-        this.times = times;
         this.clock = clock;
     }
 
@@ -61,7 +59,7 @@ public class LostOrders {
                                 WhenOutOfStock.CANCEL,
                                 Checkout.NONE,
                                 null,
-                                times,
+                                OrderTimes.STANDARD,
                                 clock.instant())));
         return batches.change(id, it -> it.repairs().end(intent, message)).orElseThrow();
     }

@@ -1,5 +1,6 @@
 package com.winemall.order.payments;
 
+import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.core.Order;
@@ -35,6 +36,7 @@ public class PayOrderHandler {
 
     private final CheckoutCommits checkouts;
     private final OrderWatchers watchers;
+    private final AnswerTimeouts timeouts;
     private final PaymentCalls calls;
     private final PaymentSettlement settlement;
     private final Supplier<OrderSettings> settings;
@@ -44,6 +46,7 @@ public class PayOrderHandler {
     PayOrderHandler(
             CheckoutCommits checkouts,
             OrderWatchers watchers,
+            AnswerTimeouts timeouts,
             PaymentCalls calls,
             PaymentSettlement settlement,
             Supplier<OrderSettings> settings,
@@ -51,6 +54,7 @@ public class PayOrderHandler {
             Clock clock) {
         this.checkouts = checkouts;
         this.watchers = watchers;
+        this.timeouts = timeouts;
         this.calls = calls;
         this.settlement = settlement;
         this.settings = settings;
@@ -60,7 +64,7 @@ public class PayOrderHandler {
 
     /// Handles a customer's own request, whose answer waits a few seconds for the capture.
     public Outcome handle(PayOrder command) {
-        return handle(command, settings.get().payments().answerTimeout());
+        return handle(command, timeouts.payment());
     }
 
     /// Waits a few seconds for a permit of the bulkhead. When a crowd pays at once, the payments

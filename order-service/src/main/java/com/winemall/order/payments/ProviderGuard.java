@@ -6,33 +6,52 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
-/// Limits the calls of the payment provider, and pauses them after many failures. The limits are
-/// set under `resilience4j`.
+/// Limits the calls of the payment provider, and pauses them after many failures. Their number and
+/// the pause are set under `resilience4j`.
 @Component
 public class ProviderGuard {
 
     private static final Logger log = LoggerFactory.getLogger(ProviderGuard.class);
 
     private static final String NAME = "payment-provider";
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
 
+    private final Duration timeLimit;
     private final Bulkhead bulkhead;
     private final CircuitBreaker breaker;
     private final Counter keyRefused;
 
-    public ProviderGuard(
+    @Autowired
+    ProviderGuard(
             BulkheadRegistry bulkheads, CircuitBreakerRegistry breakers, MeterRegistry meters) {
+        this(TIME_LIMIT, bulkheads, breakers, meters);
+    }
+
+    ProviderGuard(
+            Duration timeLimit,
+            BulkheadRegistry bulkheads,
+            CircuitBreakerRegistry breakers,
+            MeterRegistry meters) {
+        this.timeLimit = timeLimit;
         this.bulkhead = bulkheads.bulkhead(NAME);
         this.breaker = breakers.circuitBreaker(NAME);
         this.keyRefused =
                 Counter.builder("winemall.payment.key.refused")
                         .description("calls that the provider refused because of our key")
                         .register(meters);
+    }
+
+    /// Returns how long a client waits for one call. After that, the payment's state is unknown.
+    public Duration timeLimit() {
+        return timeLimit;
     }
 
     /// @throws io.github.resilience4j.bulkhead.BulkheadFullException if the call was not made,

@@ -33,20 +33,13 @@ public class GrantWishHandler {
     private final Wishes wishes;
 
     private final PlaceOrderHandler placing;
-    private final OrderTimes times;
     private final Clock clock;
 
-    GrantWishHandler(
-            SaleChanges changes,
-            Wishes wishes,
-            PlaceOrderHandler placing,
-            OrderTimes times,
-            Clock clock) {
+    GrantWishHandler(SaleChanges changes, Wishes wishes, PlaceOrderHandler placing, Clock clock) {
         this.changes = changes;
         this.wishes = wishes;
 
         this.placing = placing;
-        this.times = times;
         this.clock = clock;
     }
 
@@ -100,7 +93,8 @@ public class GrantWishHandler {
                         release.plan().paymentWindow(),
                         0);
         var line = LineItem.agreed(release.plan().productId(), quantity, price);
-        return Order.ofSale(id, wish.customerId(), List.of(line), terms, times, clock.instant());
+        return Order.ofSale(
+                id, wish.customerId(), List.of(line), terms, OrderTimes.STANDARD, clock.instant());
     }
 
     public sealed interface Outcome {

@@ -3,6 +3,7 @@ package com.winemall.order.sales;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
@@ -11,7 +12,6 @@ import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.SaleTimes;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,22 +38,20 @@ public class RunSaleHandler {
     /// other reasons.
     private static final String BY_OPERATOR = "OPERATOR";
 
-    /// How long planning and changing wait for product-service. The gateway waits longer.
-    private static final Duration STOCK_TIMEOUT = Duration.ofSeconds(2);
-
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final SaleChanges changes;
     private final Sales sales;
     private final Pools pools;
-    private final SaleTimes times;
+    private final AnswerTimeouts timeouts;
     private final Clock clock;
 
-    RunSaleHandler(SaleChanges changes, Sales sales, Pools pools, SaleTimes times, Clock clock) {
+    RunSaleHandler(
+            SaleChanges changes, Sales sales, Pools pools, AnswerTimeouts timeouts, Clock clock) {
         this.changes = changes;
         this.sales = sales;
         this.pools = pools;
-        this.times = times;
+        this.timeouts = timeouts;
         this.clock = clock;
     }
 
@@ -62,7 +60,7 @@ public class RunSaleHandler {
     ///
     /// @return the sale after the answer, or after the timeout
     public Offer awaitUnits(SaleId id) {
-        return await(id, sale -> !sale.awaitsUnits(), STOCK_TIMEOUT);
+        return await(id, sale -> !sale.awaitsUnits(), timeouts.units());
     }
 
     /// Changes the plan of an offer. A change that asks for more units is applied again once they
@@ -103,7 +101,7 @@ public class RunSaleHandler {
             return new Outcome.Done(awaitUnits(id).leading());
         }
         Predicate<Sale> hasGrown = it -> it.plan().quantity() >= wanted.getOrDefault(it.id(), 0);
-        return await(id, hasGrown.or(it -> it.growsTo() == null), STOCK_TIMEOUT).items().stream()
+        return await(id, hasGrown.or(it -> it.growsTo() == null), timeouts.units()).items().stream()
                 .filter(it -> !hasGrown.test(it) && !it.status().isOver())
                 .findFirst()
                 .map(RunSaleHandler::withoutUnits)
@@ -116,7 +114,7 @@ public class RunSaleHandler {
         return offerCommand(id, "sale opened by an operator", locked -> locked.rules().open())
                 .map(outcome ->
                         outcome instanceof Outcome.Done
-                                ? opening(await(id, isDecided, times.openTimeout()).leading())
+                                ? opening(await(id, isDecided, timeouts.opening()).leading())
                                 : outcome);
     }
 

@@ -24,7 +24,6 @@ import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.SaleTimes;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
@@ -58,8 +57,6 @@ public class SaleChanges implements DueRows {
     private final PlaceOrderHandler placing;
     private final PackSizes packSizes;
     private final Outbox outbox;
-    private final SaleTimes times;
-    private final OrderTimes orderTimes;
     private final ShopCalendar calendar;
     private final FreshIds ids;
     private final Clock clock;
@@ -72,8 +69,6 @@ public class SaleChanges implements DueRows {
             PlaceOrderHandler placing,
             PackSizes packSizes,
             Outbox outbox,
-            SaleTimes times,
-            OrderTimes orderTimes,
             ShopCalendar calendar,
             FreshIds ids,
             Clock clock) {
@@ -84,8 +79,6 @@ public class SaleChanges implements DueRows {
         this.placing = placing;
         this.packSizes = packSizes;
         this.outbox = outbox;
-        this.times = times;
-        this.orderTimes = orderTimes;
         this.calendar = calendar;
         this.ids = ids;
         this.clock = clock;
@@ -307,8 +300,7 @@ public class SaleChanges implements DueRows {
         return new SaleContext(
                 clock.instant(),
                 ids::next,
-                times,
-                orderTimes,
+                OrderTimes.STANDARD,
                 pools,
                 placing::unitsAllowed,
                 packSizes::of,

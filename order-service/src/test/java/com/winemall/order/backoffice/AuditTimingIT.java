@@ -1,10 +1,11 @@
 package com.winemall.order.backoffice;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.order.OrderServiceTest;
-import java.time.Instant;
+import com.winemall.test.TestClock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,14 +37,15 @@ class AuditTimingIT {
                         insert into sale (id, offer_id, name, product_id, quantity, starts_at, opens_at, ends_at,
                                           per_customer, waiting_line, status, created_at, requests, tiers)
                         select id, id, 'Soon', gen_random_uuid(), 1, start, start,
-                               start + interval '1 day', 1, false, 'SCHEDULED', now(), 0, :tiers::jsonb
-                        from (select gen_random_uuid(), now() + :seconds * interval '1 second') as plan (id, start)
+                               start + interval '1 day', 1, false, 'SCHEDULED', :now, 0, :tiers::jsonb
+                        from (select gen_random_uuid(), :now + :seconds * interval '1 second') as plan (id, start)
                         """)
+                .param("now", utc(TestClock.now()))
                 .param("seconds", secondsToStart)
                 .param(
                         "tiers",
                         "[{\"opensAt\":\"%s\"}]"
-                                .formatted(Instant.now().plusSeconds(secondsToTier)))
+                                .formatted(TestClock.now().plusSeconds(secondsToTier)))
                 .update();
 
         assertThat(api.timing().isReleaseStarting()).isEqualTo(isStarting);

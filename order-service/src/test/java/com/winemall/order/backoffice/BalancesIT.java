@@ -4,6 +4,7 @@ import static com.winemall.order.Concurrently.atOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.audit.AuditRule;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -19,6 +20,7 @@ import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.test.TestClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +100,8 @@ class BalancesIT {
     @Test
     void a_lost_dispute_and_an_erased_address_make_no_difference() {
         var order = shop.deliver(shop.pay(toSeoul()));
-        var lost = new Dispute("dp_1", DisputeStatus.LOST, 82_000, "unknown", null, Instant.now());
+        var lost =
+                new Dispute("dp_1", DisputeStatus.LOST, 82_000, "unknown", null, TestClock.now());
 
         batches.change(
                 order,
@@ -138,7 +141,7 @@ class BalancesIT {
         var first = paidWithFreeDeliveryFrom(100_000);
         var added = shop.pay(addedTo(first));
         shop.awaitRefunds(first, "REFUNDED");
-        var since = Instant.now();
+        var since = TestClock.now();
 
         shop.customer.post(added, "cancellation").expect(202);
         shop.awaitRefunds(added, "REFUNDED");
@@ -152,7 +155,7 @@ class BalancesIT {
 
     @Test
     void an_order_that_staff_end_at_its_customers_wish_pays_for_its_box_until_that_ends() {
-        var since = Instant.now();
+        var since = TestClock.now();
         var first = paidWithFreeDeliveryFrom(100_000);
         var added = shop.pay(addedTo(first));
         shop.awaitRefunds(first, "REFUNDED");
@@ -175,7 +178,7 @@ class BalancesIT {
 
     @Test
     void delivery_that_the_shop_has_waived_is_not_owed() {
-        var since = Instant.now();
+        var since = TestClock.now();
         var first = paidWithFreeDeliveryFrom(500_000);
         var added = shop.pay(addedTo(first));
 
@@ -189,7 +192,7 @@ class BalancesIT {
 
     @Test
     void an_order_that_has_missed_its_box_owes_its_own_delivery() {
-        var since = Instant.now();
+        var since = TestClock.now();
         var first = shop.pay(toSeoul());
         var late = addedTo(first);
 
@@ -271,11 +274,7 @@ class BalancesIT {
 
     private void assertNoFindings(Instant since, OrderId first, OrderId added) {
         // A payment is compared with the provider only after the grace period.
-        for (var order : List.of(first, added)) {
-            plant(
-                    "update payment set updated_at = now() - interval '15 seconds' where order_id = ?",
-                    order);
-        }
+        TestClock.RUNNING.advance(AuditRule.PAYMENT_MATCHES_PROVIDER.grace());
         assertThat(shop.brokenChecksSince(since))
                 .noneMatch(it -> it.contains(first.toString()) || it.contains(added.toString()));
     }

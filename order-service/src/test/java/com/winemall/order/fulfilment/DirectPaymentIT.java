@@ -18,15 +18,17 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.orders.OrderLimits;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -118,9 +120,12 @@ class DirectPaymentIT {
     }
 
     @Test
-    void staff_keep_the_bottles_while_the_saga_is_silent_and_refund_if_they_are_lost() {
+    void staff_keep_the_bottles_while_the_saga_is_silent_and_refund_if_they_are_lost(
+            @Autowired ShortenedTimeouts timeouts) {
         var order = shop.accepted();
         var body = handOver(chosen(order, "AT_PICKUP", shop.customer).text("pickupCode"));
+
+        timeouts.shorten();
 
         staff.post(order, "collection", body).expect(503);
         shop.saga.cancel(order, CancelReason.STOCK_LOST);
@@ -159,9 +164,13 @@ class DirectPaymentIT {
         answer.join().expect(200);
         shop.customer.awaitStatus(order, "PREPARING");
 
-        jdbc.sql("update payment set due_at = now() where order_id = ? and due_at is not null")
-                .param(order.value())
-                .update();
+        TestClock.RUNNING.advanceTo(
+                jdbc.sql("select due_at from payment where order_id = ?")
+                        .param(order.value())
+                        .query(OffsetDateTime.class)
+                        .optional()
+                        .map(OffsetDateTime::toInstant)
+                        .orElseGet(TestClock::now));
 
         await().until(() -> provider.booksOf(order).money() == Money.RETURNED);
         assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
@@ -203,7 +212,7 @@ class DirectPaymentIT {
         shop.customer.awaitStatus(first, "TIMEOUT");
         var refused = choose(second, "TRANSFER", shop.customer);
         refused.assertProblem(409, "ORDERING_PAUSED");
-        assertThat(refused.time("until")).isAfter(Instant.now().plus(Duration.ofDays(29)));
+        assertThat(refused.time("until")).isAfter(TestClock.now().plus(Duration.ofDays(29)));
     }
 
     @Test
@@ -258,7 +267,7 @@ class DirectPaymentIT {
                                 it instanceof ExtendHold extend && extend.orderId().equals(order));
         replies.send(new HoldExtended(command.commandId(), order, command.until()));
         assertThat(answer.join().expect(200).time("paymentDueAt"))
-                .isBetween(Instant.now().plus(Duration.ofDays(1)), command.until());
+                .isBetween(TestClock.now().plus(Duration.ofDays(1)), command.until());
         return answer.join();
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.order.live;
 
+import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -16,12 +17,12 @@ import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,10 +98,12 @@ class LiveIT {
 
     @Test
     void a_subscription_ends_when_its_token_expires() {
-        var expiry = Instant.now().plusSeconds(2);
+        var expiry = TestClock.now().plusSeconds(60);
+        double before = reads();
         var feed = open(port, TestTokens.customer(customer, expiry.minus(TestTokens.LIFETIME)));
 
-        await().until(() -> Instant.now().isAfter(expiry));
+        await().until(() -> reads() > before);
+        TestClock.RUNNING.advanceTo(expiry);
 
         assertGetsNoOrderOfTheCustomer(feed);
     }
@@ -123,7 +126,7 @@ class LiveIT {
         var order = shop.accepted();
         var campaign = new CampaignId(UUID.randomUUID());
 
-        coupons.send(new CouponQueued(campaign, other.id(), 1, 1, null, Instant.now()));
+        coupons.send(new CouponQueued(campaign, other.id(), 1, 1, null, TestClock.now()));
 
         feed.awaitFrame("queue", campaign, "WAITING");
         assertThat(feed.statuses("order", order)).isEmpty();
@@ -148,7 +151,7 @@ class LiveIT {
         assertThat(place.get("position").asInt()).isEqualTo(7);
         assertThat(ended.get("reason").asString()).isEqualTo("STOCK_LOST");
         assertThat(Instant.parse(ended.get("at").asString()))
-                .isBefore(Instant.now().plusSeconds(5));
+                .isBefore(TestClock.now().plusSeconds(5));
         assertThat(page.statuses("order", order))
                 .containsExactly("RESERVED", "NOTPAYED", "CANCELLED");
     }
@@ -171,15 +174,12 @@ class LiveIT {
         var longGone = shop.placed();
         var justEnded = shop.placed();
         var others = Stream.generate(shop::placed).limit(3).map(OrderId::toString).toList();
-        shop.accept(open);
         shop.saga.cancel(longGone, CancelReason.STOCK_OUT);
-        shop.saga.cancel(justEnded, CancelReason.STOCK_OUT);
         shop.customer.awaitStatus(longGone, "STOCK_OUT");
+        TestClock.RUNNING.advance(Feeds.RECENT);
+        shop.accept(open);
+        shop.saga.cancel(justEnded, CancelReason.STOCK_OUT);
         shop.customer.awaitStatus(justEnded, "STOCK_OUT");
-        jdbc.sql(
-                        "update customer_order set updated_at = updated_at - interval '1 h' where id = :id")
-                .param("id", longGone.value())
-                .update();
 
         var page = open();
 
@@ -191,20 +191,21 @@ class LiveIT {
 
     @Test
     void a_new_page_gets_a_limited_number_of_orders_the_newest_first() {
-        var orders = Stream.generate(shop::placed).limit(7).toList();
+        var oldest = shop.placed();
+        var newest = atOnce(OrderReader.SNAPSHOT_MAX, _ -> shop.placed());
 
         var page = open();
 
-        orders.subList(2, 7).forEach(order -> page.awaitFrame("order", order, "PENDING"));
-        assertThat(page.frames()).hasSize(5);
-        assertThat(page.statuses("order", orders.get(1))).isEmpty();
+        newest.forEach(order -> page.awaitFrame("order", order, "PENDING"));
+        assertThat(page.frames()).hasSize(OrderReader.SNAPSHOT_MAX);
+        assertThat(page.statuses("order", oldest)).isEmpty();
     }
 
     @Test
     void a_page_gets_coupon_changes_without_the_codes() {
         var page = open();
         var campaign = new CampaignId(UUID.randomUUID());
-        var at = Instant.now().truncatedTo(ChronoUnit.MICROS);
+        var at = TestClock.now();
 
         coupons.send(new CouponQueued(campaign, customer, 1, 12, null, at));
         var waiting = page.awaitFrame("queue", campaign, "WAITING");
@@ -235,7 +236,7 @@ class LiveIT {
             var orders = Stream.generate(shop::placed).limit(20).toList();
             orders.forEach(order -> shop.saga.send(Shop.completed(order, 0, 0, WINDOW)));
             var campaign = new CampaignId(UUID.randomUUID());
-            coupons.send(assigned(campaign, Instant.now()));
+            coupons.send(assigned(campaign, TestClock.now()));
 
             for (var page : List.of(here, there)) {
                 orders.forEach(order -> page.awaitFrame("order", order, "NOTPAYED"));

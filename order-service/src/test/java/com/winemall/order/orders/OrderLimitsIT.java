@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.test.LockWaits;
-import java.time.Instant;
+import com.winemall.test.TestClock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -87,6 +87,6 @@ class OrderLimitsIT {
                 Checkout.NONE,
                 null,
                 StoredOrder.TIMES,
-                Instant.now());
+                TestClock.now());
     }
 }

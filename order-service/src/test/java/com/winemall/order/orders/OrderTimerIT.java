@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +9,7 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.util.HashSet;
@@ -61,10 +63,11 @@ class OrderTimerIT {
                             delivery_rate, withdrawal_days, deadline_counts_from)
                         select gen_random_uuid(), :customer, 'NOTPAYED', '[]', 'CANCEL', due, due,
                                due, 2, due, due, '{"prices":[{"cost":0}]}', 7, due
-                        from generate_series(1, :overdue), (select now() - interval '1h' as due) ago
+                        from generate_series(1, :overdue), (select :due::timestamptz as due) ago
                         """)
                 .param("customer", customer.value())
                 .param("overdue", OVERDUE)
+                .param("due", utc(TestClock.now()))
                 .update();
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

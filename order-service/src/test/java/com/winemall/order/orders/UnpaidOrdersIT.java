@@ -2,6 +2,7 @@ package com.winemall.order.orders;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +16,9 @@ import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.sales.KnownMembers;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
+import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -66,14 +69,7 @@ class UnpaidOrdersIT {
         var refused = order(1);
 
         refused.assertProblem(409, "ORDERING_PAUSED");
-        jdbc.sql(
-                        """
-                        update customer_order
-                        set updated_at = updated_at - interval '1 hour'
-                        where customer_id = :customer and status = 'TIMEOUT'
-                        """)
-                .param("customer", shop.customer.id().value())
-                .update();
+        TestClock.RUNNING.advance(Duration.ofHours(1));
         order(1).expect(202);
     }
 
@@ -140,11 +136,12 @@ class UnpaidOrdersIT {
                             version, placed_at, updated_at,
                             delivery_rate, withdrawal_days)
                         select gen_random_uuid(), :customer, 'TIMEOUT', 'PAYMENT_TIMEOUT', '[]',
-                               'CANCEL', now(), 3, now(), now(), '{"prices":[{"cost":0}]}', 7
+                               'CANCEL', :now, 3, :now, :now, '{"prices":[{"cost":0}]}', 7
                         from generate_series(1, :orders)
                         """)
                 .param("customer", shop.customer.id().value())
                 .param("orders", orders)
+                .param("now", utc(TestClock.now()))
                 .update();
     }
 }

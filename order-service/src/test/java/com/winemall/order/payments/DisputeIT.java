@@ -11,7 +11,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
-import com.winemall.order.payments.reconciliation.Reconciliation;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The customer's bank disputes a payment.
 @OrderServiceTest
@@ -29,18 +28,12 @@ class DisputeIT {
     private static final Instant DEADLINE = OPENED.plus(Duration.ofDays(7));
 
     private final RememberingProvider provider;
-    private final Reconciliation reconciliation;
-    private final JdbcClient jdbc;
+
     @AutoClose private final Shop shop;
 
-    DisputeIT(
-            RememberingProvider provider,
-            Reconciliation reconciliation,
-            JdbcClient jdbc,
-            @LocalServerPort int port) {
+    DisputeIT(RememberingProvider provider, @LocalServerPort int port) {
         this.provider = provider;
-        this.reconciliation = reconciliation;
-        this.jdbc = jdbc;
+
         this.shop = new Shop(port);
     }
 
@@ -96,8 +89,7 @@ class DisputeIT {
         report(order, DisputeStatus.OPEN);
         provider.dispute(order, dispute(DisputeStatus.LOST));
 
-        jdbc.sql("update payment_reconciliation set due_at = now()").update();
-        reconciliation.reconcileIfDue();
+        TestClock.RUNNING.advance(Duration.ofDays(1));
 
         await().untilAsserted(
                         () -> assertThat(shop.get(order).text("hold")).isEqualTo("CHARGEBACK"));

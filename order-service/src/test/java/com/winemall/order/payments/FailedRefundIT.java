@@ -2,7 +2,9 @@ package com.winemall.order.payments;
 
 import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
@@ -14,6 +16,8 @@ import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.PaymentProvider.RefundRefused;
 import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.test.TestClock;
+import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -47,7 +51,7 @@ class FailedRefundIT {
 
         provider.endRefunds(order, new Refunded());
 
-        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(TOTAL);
+        assertThat(shop.saga.awaitAfterRetry(order, OrderRefunded.class).amount()).isEqualTo(TOTAL);
         assertThat(refundCalls(order)).isEqualTo(1);
     }
 
@@ -76,9 +80,7 @@ class FailedRefundIT {
         assertThat(act(order, "retry", "{}").code()).isEqualTo("REFUND_NOT_FAILED");
         assertThat(refundCalls(order)).isEqualTo(1);
         // The provider keeps the money, and that is no difference.
-        jdbc.sql("update payment set updated_at = now() - interval '1 minute' where order_id = :id")
-                .param("id", order.value())
-                .update();
+        TestClock.RUNNING.advance(AuditRule.PAYMENT_MATCHES_PROVIDER.grace());
         assertThat(shop.brokenChecks()).isEmpty();
     }
 
@@ -88,6 +90,10 @@ class FailedRefundIT {
         provider.answerRefunds(order, new RefundRefused("balance too low"));
 
         var refund = shop.refund(order, 5_000).text("id");
+        awaitAttempt(order, 2);
+        TestClock.RUNNING.advance(Duration.ofMinutes(10));
+        awaitAttempt(order, 3);
+        TestClock.RUNNING.advance(Duration.ofHours(1));
 
         assertThat(failure(order).amount()).isEqualTo(5_000);
         assertThat(refundCalls(order)).isEqualTo(3);
@@ -116,6 +122,13 @@ class FailedRefundIT {
         provider.answerRefunds(order, answer);
         shop.customer.post(order, "cancellation");
         return order;
+    }
+
+    /// Returns when the attempt before this one has been refused.
+    private void awaitAttempt(OrderId order, int number) {
+        var attempt =
+                jdbc.sql("select attempt from refund where order_id = ?").param(order.value());
+        await().until(() -> attempt.query(Integer.class).single() == number);
     }
 
     private Answer act(Object refund, String action, String body) {

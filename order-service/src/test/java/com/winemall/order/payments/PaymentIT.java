@@ -2,8 +2,10 @@ package com.winemall.order.payments;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.TOTAL;
 import static com.winemall.order.Shop.WINDOW;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +24,7 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
+import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Charge;
@@ -29,13 +32,11 @@ import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.payments.RememberingProvider.Books;
-import com.winemall.order.payments.reconciliation.Reconciliation;
+import com.winemall.test.TestClock;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +63,7 @@ class PaymentIT {
 
     private final JdbcClient jdbc;
     private final RememberingProvider provider;
-    private final Reconciliation reconciliation;
+    private final ShortenedTimeouts timeouts;
     @AutoClose private final Shop shop;
     private final Saga saga;
     private final Client customer;
@@ -70,11 +71,11 @@ class PaymentIT {
     PaymentIT(
             JdbcClient jdbc,
             RememberingProvider provider,
-            Reconciliation reconciliation,
+            ShortenedTimeouts timeouts,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
-        this.reconciliation = reconciliation;
+        this.timeouts = timeouts;
         this.shop = new Shop(port);
         this.saga = shop.saga;
         this.customer = shop.customer;
@@ -149,6 +150,7 @@ class PaymentIT {
 
     @Test
     void a_payment_is_answered_202_while_the_stock_is_not_committed() {
+        timeouts.shorten();
         var order = shop.accepted();
 
         var answer = customer.pay(order, "tok_ok");
@@ -332,24 +334,17 @@ class PaymentIT {
     void either_the_payment_or_the_deadline_wins() {
         int count = 300;
         var placed = atOnce(count, _ -> shop.placed());
-        placed.forEach(order -> saga.send(Shop.completed(order, Shop.DISCOUNT, 0, WINDOW)));
+        var due = TestClock.now().plus(WINDOW);
+        placed.forEach(order -> saga.send(Shop.completed(order, Shop.DISCOUNT, 0, timeUntil(due))));
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(countOf("NOTPAYED")).isEqualTo(count));
-        var due = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MILLIS);
-        jdbc.sql(
-                        """
-                        update customer_order
-                        set payment_due_at = :due, due_at = :due
-                        where customer_id = :customer
-                        """)
-                .param("due", due.atOffset(ZoneOffset.UTC))
-                .param("customer", customer.id().value())
-                .update();
+        // The rest of the time lets all threads start.
+        TestClock.RUNNING.advanceTo(due.minusMillis(500));
 
         IntFunction<Integer> payment =
                 i -> {
                     // From 20 ms before the deadline to 20 ms after it.
-                    LockSupport.parkUntil(due.toEpochMilli() - 20 + i % 41);
+                    LockSupport.parkNanos(timeUntil(due.plusMillis(i % 41 - 20)).toNanos());
                     return customer.pay(placed.get(i), "tok_ok").status();
                 };
         var answers = inBackground(() -> atOnce(count, payment));
@@ -366,10 +361,15 @@ class PaymentIT {
         }
     }
 
+    private static Duration timeUntil(Instant time) {
+        return Duration.between(TestClock.now(), time);
+    }
+
     // Concurrent requests.
 
     @Test
     void many_simultaneous_payments_charge_once() {
+        timeouts.shorten();
         var order = shop.accepted();
 
         // In two of the provider's windows.
@@ -384,13 +384,14 @@ class PaymentIT {
 
     @Test
     void either_the_payment_or_the_cancellation_wins() {
+        timeouts.shorten();
         List<CompletableFuture<?>> races = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             var order = shop.accepted();
             races.add(
                     CompletableFuture.runAsync(
                             () -> assertOneWins(order), Thread::startVirtualThread));
-            // A payment that has won is answered after seconds; the next race begins before.
+            // A payment that has won waits for the saga; the next race begins meanwhile.
             await().until(() -> !status(order).equals("NOTPAYED"));
         }
         races.forEach(CompletableFuture::join);
@@ -466,7 +467,7 @@ class PaymentIT {
                 assertThat(shop.get(order, "/refunds?all=true").values("status"))
                         .containsExactly("PENDING"));
         provider.down(false);
-        var refunded = saga.await(order, OrderRefunded.class);
+        var refunded = saga.awaitAfterRetry(order, OrderRefunded.class);
         assertThat(refunded.amount()).isEqualTo(TOTAL);
         assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL);
         assertThat(payment(order)).isEqualTo("RETURNED");
@@ -485,7 +486,7 @@ class PaymentIT {
 
         leftBehind(order, "AUTHORIZING", card);
 
-        saga.await(order, PaymentAuthorized.class);
+        saga.awaitAfterRetry(order, PaymentAuthorized.class);
         saga.commitStock(order);
         customer.awaitStatus(order, "PREPARING");
         assertThat(provider.booksOf(order))
@@ -499,13 +500,12 @@ class PaymentIT {
         provider.down(true);
         saga.commitStock(order);
         await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("CAPTURING"));
-        await().untilAsserted(() -> assertThat(failures(order)).isGreaterThan(2));
+        awaitAsTimePasses().untilAsserted(() -> assertThat(failures(order)).isGreaterThan(2));
 
         provider.down(false);
 
+        awaitAsTimePasses().until(() -> status(order), "PREPARING"::equals);
         assertThat(answer.join().status()).isIn(200, 202);
-
-        customer.awaitStatus(order, "PREPARING");
         assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
     }
 
@@ -540,14 +540,14 @@ class PaymentIT {
     @Test
     void payments_from_before_the_shop_went_live_are_left_out() {
         var order = shop.paid();
-        jdbc.sql(
-                        "update payment set test = true, updated_at = now() - interval '1 minute' where order_id = :id")
+        jdbc.sql("update payment set test = true where order_id = :id")
                 .param("id", order.value())
                 .update();
         provider.forget(order);
+        TestClock.RUNNING.advance(AuditRule.PAYMENT_MATCHES_PROVIDER.grace());
 
-        assertThat(differences()).doesNotContain(order.toString());
         assertThat(shop.brokenChecks()).isEmpty();
+        assertThat(differences()).doesNotContain(order.toString());
         customer.post(order, "cancellation");
         await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
         assertThat(provider.callsAbout(order)).hasSize(2);
@@ -565,10 +565,9 @@ class PaymentIT {
         customer.get("/api/payments/differences").expect(403);
     }
 
-    /// As the next comparison finds them.
+    /// As the next nightly comparison finds them.
     private String differences() {
-        jdbc.sql("update payment_reconciliation set due_at = now()").update();
-        reconciliation.reconcileIfDue();
+        TestClock.RUNNING.advance(Duration.ofDays(1));
         var support = shop.newStaff("SUPPORT");
         return support.get("/api/payments/differences?size=100")
                 .at("/content")
@@ -650,12 +649,13 @@ class PaymentIT {
                         insert into payment (
                             order_id, amount, status, attempt, token, authorize_until, due_at,
                             updated_at)
-                        select id, total, :status, 1, :card, payment_due_at, now(), now()
+                        select id, total, :status, 1, :card, payment_due_at, :now, :now
                         from paying
                         """)
                 .param("id", order.value())
                 .param("status", status)
                 .param("card", card)
+                .param("now", utc(TestClock.now()))
                 .update();
     }
 

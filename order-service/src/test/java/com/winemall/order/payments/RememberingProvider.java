@@ -33,6 +33,7 @@ import com.winemall.order.orders.core.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.test.TestClock;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -167,7 +168,7 @@ public final class RememberingProvider implements PaymentProvider {
 
     private void put(OrderId order, Books books) {
         intents.put(order, books);
-        changes.put(order, Instant.now());
+        changes.put(order, TestClock.now());
     }
 
     @Override

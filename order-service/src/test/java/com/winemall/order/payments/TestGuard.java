@@ -4,6 +4,7 @@ import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import org.springframework.web.client.HttpClientErrorException;
 
 /// The guard of a payment provider that pauses the calls after ten failures.
@@ -11,7 +12,7 @@ public final class TestGuard {
 
     private TestGuard() {}
 
-    public static ProviderGuard of(MeterRegistry meters) {
+    public static ProviderGuard of(Duration timeLimit, MeterRegistry meters) {
         var breaker =
                 CircuitBreakerConfig.custom()
                         .slidingWindowSize(10)
@@ -19,6 +20,9 @@ public final class TestGuard {
                         .ignoreExceptions(HttpClientErrorException.class)
                         .build();
         return new ProviderGuard(
-                BulkheadRegistry.ofDefaults(), CircuitBreakerRegistry.of(breaker), meters);
+                timeLimit,
+                BulkheadRegistry.ofDefaults(),
+                CircuitBreakerRegistry.of(breaker),
+                meters);
     }
 }

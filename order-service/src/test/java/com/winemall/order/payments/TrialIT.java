@@ -6,22 +6,51 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.TrialSwitch;
+import com.winemall.starter.settings.SettingsCopy;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.TestPropertySource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A new shop: it is being tried out, and has no store in which orders could be collected.
 @OrderServiceTest
-@TestPropertySource(properties = {"winemall.shop.trial=true", "winemall.fulfilment.pickup=false"})
 @Tag("slow")
 class TrialIT {
 
+    @Autowired private TrialSwitch trial;
+    @Autowired private SettingsCopy copy;
+    @Autowired private JdbcClient jdbc;
     @AutoClose private final Shop shop;
 
     TrialIT(@LocalServerPort int port) {
         this.shop = new Shop(port);
+    }
+
+    @BeforeEach
+    void begin_the_trial() {
+        trial.turn(true);
+        var pickup = (ObjectNode) shop.admin.get("/api/settings").at("/settings/pickup");
+        shop.admin
+                .put(
+                        "/api/settings/pickup",
+                        "{\"basedOn\":%d,\"value\":%s}"
+                                .formatted(copy.get().version(), pickup.put("offered", false)))
+                .expect(200);
+    }
+
+    /// Other tests rely on the values of the properties.
+    @AfterEach
+    void forget_all_changes() {
+        trial.turn(false);
+        jdbc.sql("delete from settings_change").update();
+        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
+        copy.refresh();
     }
 
     @Test

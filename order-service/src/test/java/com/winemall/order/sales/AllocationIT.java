@@ -1,6 +1,7 @@
 package com.winemall.order.sales;
 
 import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.WINDOW;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -38,6 +39,7 @@ import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.secret.Secret;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.Instant;
@@ -224,7 +226,7 @@ class AllocationIT {
                                         new String[] {id.toString()},
                                         "limit",
                                         9))
-                        .param("now", utc(Instant.now()))
+                        .param("now", utc(TestClock.now()))
                         .query(String.class)
                         .list();
         repair.action().accept(new CopyRepair.Gap(id.value(), Set.of(mail), 0, 0));
@@ -244,8 +246,8 @@ class AllocationIT {
                  "items":[{"productId":"%s","quantity":5},{"productId":"%s","quantity":4}]}
                 """
                         .formatted(
-                                Instant.now(),
-                                Instant.now().plus(Duration.ofDays(7)),
+                                TestClock.now(),
+                                TestClock.now().plus(Duration.ofDays(7)),
                                 merchant.wine,
                                 white);
         id = new SaleId(UUID.fromString(admin.post("/api/events", body).expect(201).text("id")));
@@ -298,7 +300,7 @@ class AllocationIT {
                                         null,
                                         null))
                         .toList();
-        var watermark = new Watermarks.Watermark(UUID.randomUUID(), Instant.now());
+        var watermark = new Watermarks.Watermark(UUID.randomUUID(), TestClock.now());
 
         var first = batches.answer(new EntryBatches.Batch(entries, watermark), api);
         watermarks.report(watermark, Duration.ZERO);
@@ -398,7 +400,8 @@ class AllocationIT {
 
         as(kim).awaitStatus(paid, "CANCELLED");
         var done =
-                await().until(
+                awaitAsTimePasses()
+                        .until(
                                 () -> admin.get(event("/cancellation")),
                                 it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(1);
@@ -513,7 +516,7 @@ class AllocationIT {
 
     @Test
     void no_offer_is_sent_before_the_start_or_without_the_bottles() {
-        var start = Instant.now().plus(Duration.ofHours(1));
+        var start = TestClock.now().plus(Duration.ofHours(1));
         var planned = plan(101, start, start.plusSeconds(60), "");
         list(kim, 3);
 
@@ -543,8 +546,8 @@ class AllocationIT {
         assertThat(merchant.change(id, "{\"quantity\":8}").text("quantity")).isEqualTo("8");
         assertThat(merchant.change(id, "{\"price\":1}").code()).isEqualTo("WRONG_STATUS");
         merchant.change(id, "{\"waitingLine\":true}").expect(400);
-        merchant.endAt(id, Instant.now().plusSeconds(60)).expect(409);
-        merchant.endAt(id, Instant.now().plus(Duration.ofDays(9))).expect(200);
+        merchant.endAt(id, TestClock.now().plusSeconds(60)).expect(409);
+        merchant.endAt(id, TestClock.now().plus(Duration.ofDays(9))).expect(200);
         list(kim, 8).expect(200);
     }
 
@@ -555,9 +558,9 @@ class AllocationIT {
         var order = take(kim, 1, "first").expect(201).orderId();
         as(lee).delete(event("/entries/me")).expect(204);
 
-        timePasses("6 days");
+        TestClock.RUNNING.advance(Duration.ofDays(6));
         notices.await(it -> it instanceof AllocationEnding && it.saleId().equals(id));
-        timePasses("1 day");
+        TestClock.RUNNING.advance(Duration.ofDays(1));
         awaitStatus("GRANTING");
         var late = take(park, 1, "late");
         assertThat(warehouse.isReturned(id)).as("while an order is not paid").isFalse();
@@ -616,7 +619,7 @@ class AllocationIT {
 
     @Test
     void the_rest_goes_to_the_release_that_the_merchant_chose() {
-        var start = Instant.now().plus(Duration.ofDays(9));
+        var start = TestClock.now().plus(Duration.ofDays(9));
         var release =
                 merchant.created(SalePlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
         var unknown = plan(4, restFor(UUID.randomUUID()));
@@ -696,7 +699,7 @@ class AllocationIT {
                         3 * PRICE,
                         "fraudulent",
                         null,
-                        Instant.now()));
+                        TestClock.now()));
         shop.report(disputed);
         await().untilAsserted(() ->
                 assertThat(admin.get("/api/orders/" + disputed).text("hold"))
@@ -782,7 +785,7 @@ class AllocationIT {
     }
 
     private Answer plan(int quantity, String more) {
-        return plan(quantity, Instant.now(), Instant.now().plus(Duration.ofDays(7)), more);
+        return plan(quantity, TestClock.now(), TestClock.now().plus(Duration.ofDays(7)), more);
     }
 
     private Answer plan(int quantity, Instant start, Instant end, String more) {
@@ -856,11 +859,18 @@ class AllocationIT {
     }
 
     private void awaitStatus(String wanted) {
-        await().untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
+        awaitAsTimePasses().untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
     }
 
     private OrderPlaced placed(Member member) {
-        return shop.saga.await(OrderPlaced.class, it -> it.customerId().equals(member.id()));
+        return awaitAsTimePasses()
+                .until(
+                        () ->
+                                shop.saga.received(
+                                        OrderPlaced.class,
+                                        it -> it.customerId().equals(member.id())),
+                        it -> !it.isEmpty())
+                .getFirst();
     }
 
     private void pay(OrderId order, Member member, int quantity) {
@@ -875,21 +885,6 @@ class AllocationIT {
     private void lapse(OrderId order, Member member) {
         shop.saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);
         as(member).awaitStatus(order, "TIMEOUT");
-    }
-
-    /// Moves all times of the allocation back.
-    private void timePasses(String interval) {
-        jdbc.sql(
-                        """
-                        update sale
-                        set starts_at = starts_at - :by::interval, opens_at = opens_at - :by::interval,
-                            offered_at = offered_at - :by::interval,
-                            ends_at = ends_at - :by::interval, due_at = due_at - :by::interval
-                        where id = :id
-                        """)
-                .param("by", interval)
-                .param("id", id.value())
-                .update();
     }
 
     private Client as(Member member) {

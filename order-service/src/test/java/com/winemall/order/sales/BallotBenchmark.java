@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.test.TestClock;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,8 +92,11 @@ class BallotBenchmark {
     }
 
     private long whileSelling(SaleId ballot, String term, String stage, List<Long> orders) {
+        var due = merchant.timeOf(ballot, term);
+        // An advance to the time itself would wait for the work that is to be measured.
+        TestClock.RUNNING.advanceTo(due.minusSeconds(1));
+        await().until(() -> TestClock.now().isAfter(due));
         long start = System.nanoTime();
-        merchant.reach(ballot, term);
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> {
                     var customer = shop.newCustomer();

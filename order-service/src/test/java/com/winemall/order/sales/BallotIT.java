@@ -1,5 +1,7 @@
 package com.winemall.order.sales;
 
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +11,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.QueueEvent;
@@ -17,9 +20,11 @@ import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
-import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -74,7 +79,7 @@ class BallotIT {
         shop.visitor.get(path + "/lots").expect(409);
 
         merchant.reach(ballot, "listClosesAt");
-        await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
+        merchant.awaitStage(ballot, "LISTED");
 
         var list = shop.visitor.get(path + "/lots").expect(200);
         assertThat(list.content())
@@ -87,10 +92,10 @@ class BallotIT {
 
         shop.newCustomer().get(path + "/entries/me?optional=true").expect(204);
         merchant.reach(ballot, "drawAt");
-        await().until(() -> merchant.stageOf(ballot), "AWAITING_BEACON"::equals);
+        merchant.awaitStage(ballot, "AWAITING_BEACON");
         shop.visitor.get(path + "/admissions").expect(409);
         beacon.publish();
-        await().until(() -> merchant.stageOf(ballot), "DRAWN"::equals);
+        merchant.awaitStage(ballot, "DRAWN");
 
         var byOutcome =
                 entrants.stream()
@@ -123,9 +128,9 @@ class BallotIT {
                             new WinnerTold(
                                     new CommandId(it.orderId() + "/told"),
                                     it.orderId(),
-                                    Instant.now())));
+                                    TestClock.now())));
         }
-        assertThat(notices.await(2, it -> it.saleId().equals(ballot)))
+        assertThat(awaitAsTimePasses().until(() -> noticesOf(ballot), it -> it.size() >= 2))
                 .extracting(QueueEvent::customerId)
                 .containsExactlyInAnyOrder(loser.id(), excluded.id());
         merchant.command(ballot, "pause").expect(404);
@@ -133,7 +138,8 @@ class BallotIT {
         var given = orders.getFirst();
         shop.as(given.customerId()).post(given.orderId(), "cancellation").expect(202);
         shop.saga.cancel(given.orderId(), CancelReason.CUSTOMER_REQUEST);
-        await().until(() -> loser.get(path + "/entries/me").text("outcome"), "ADMITTED"::equals);
+        awaitAsTimePasses()
+                .until(() -> loser.get(path + "/entries/me").text("outcome"), "ADMITTED"::equals);
 
         assertThat(shop.visitor.get(path + "/admissions").content()).isEqualTo(result);
         assertThat(shop.admin.get(path + "/winners").expect(200).at("/content"))
@@ -160,19 +166,16 @@ class BallotIT {
         var ballot = merchant.opened(plan().ballot(false));
         var path = "/api/events/" + ballot;
         shop.customer.post(path + "/entries").expect(202);
+        var hasBegun = new CountDownLatch(8);
+        var accepted =
+                inBackground(() -> Concurrently.atOnce(4, _ -> enterUntilRefused(path, hasBegun)));
+        await().until(() -> hasBegun.getCount() == 0);
+
         merchant.reach(ballot, "listClosesAt");
 
-        var accepted =
-                Concurrently.atOnce(
-                        4,
-                        _ ->
-                                Stream.generate(() -> shop.newCustomer().post(path + "/entries"))
-                                        .takeWhile(it -> it.status() == 202)
-                                        .count());
-
-        await().until(() -> merchant.stageOf(ballot), "LISTED"::equals);
+        merchant.awaitStage(ballot, "LISTED");
         assertThat(merchant.view(ballot).body().at("/ballot/entries").asLong())
-                .isEqualTo(accepted.stream().reduce(1L, Long::sum));
+                .isEqualTo(accepted.join().stream().reduce(1L, Long::sum));
         callOff(path);
     }
 
@@ -202,7 +205,7 @@ class BallotIT {
                                 .post(
                                         "/api/events",
                                         plan().ballot(false)
-                                                .endsAt(Instant.now().plusSeconds(800))
+                                                .endsAt(TestClock.now().plusSeconds(800))
                                                 .json())
                                 .invalidField())
                 .isEqualTo("ballot.drawAt");
@@ -213,6 +216,21 @@ class BallotIT {
         assertThat(shop.customer.post(path + "/entries", "{\"quantity\":2}").invalidField())
                 .isEqualTo("quantity");
         assertThat(shop.customer.post(path + "/entries").code()).isEqualTo("INELIGIBLE");
+    }
+
+    /// @param entries is counted down by each accepted entry
+    /// @return how many entries were accepted
+    private long enterUntilRefused(String path, CountDownLatch entries) {
+        long accepted = 0;
+        while (shop.newCustomer().post(path + "/entries").status() == 202) {
+            accepted++;
+            entries.countDown();
+        }
+        return accepted;
+    }
+
+    private List<QueueEvent> noticesOf(SaleId ballot) {
+        return notices.messages().stream().filter(it -> it.saleId().equals(ballot)).toList();
     }
 
     private void callOff(String path) {

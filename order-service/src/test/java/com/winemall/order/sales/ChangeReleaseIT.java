@@ -1,5 +1,6 @@
 package com.winemall.order.sales;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -11,6 +12,8 @@ import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.ShortenedTimeouts;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -46,7 +50,7 @@ class ChangeReleaseIT {
         var event = merchant.created(plan().price(9_000L).arrivalsPerSecond(5));
         var otherWine = new ProductId(UUID.randomUUID());
         warehouse.has(otherWine, 100);
-        var start = Instant.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.MICROS);
+        var start = TestClock.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.MICROS);
 
         var changed =
                 merchant.change(
@@ -79,15 +83,15 @@ class ChangeReleaseIT {
 
     @Test
     void the_end_of_an_open_event_can_change() {
-        var event = merchant.opened(plan().endsAt(Instant.now().plusSeconds(400)));
-        var soon = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+        var event = merchant.opened(plan().endsAt(TestClock.now().plusSeconds(400)));
+        var soon = TestClock.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
 
         assertThat(merchant.change(event, "{\"quantity\":10}").number("quantity"))
                 .as("nothing changes")
                 .isEqualTo(10);
         // Opened by hand: the planned start is later than this end.
         assertThat(merchant.endAt(event, soon).invalidField()).isEqualTo("endsAt");
-        var end = Instant.now().plusSeconds(500).truncatedTo(ChronoUnit.MICROS);
+        var end = TestClock.now().plusSeconds(500).truncatedTo(ChronoUnit.MICROS);
         assertThat(merchant.endAt(event, end).text("endsAt")).isEqualTo(end.toString());
         assertThat(enter(event).text("outcome")).isEqualTo("ADMITTED");
         merchant.command(event, "close");
@@ -122,7 +126,7 @@ class ChangeReleaseIT {
 
     @Test
     void until_an_event_opens_to_all_a_tier_has_its_own_customers_and_units() {
-        var forAll = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
+        var forAll = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
         var event = merchant.opened(plan().vipFirst(2, forAll));
 
         var tooEarly = enter(event);
@@ -139,7 +143,7 @@ class ChangeReleaseIT {
 
     @Test
     void the_lookup_for_mails_has_the_real_openings_and_follows_a_cancellation() {
-        var forAll = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
+        var forAll = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
         var event = merchant.opened(plan().vipFirst(2, forAll));
         var service = vip().withToken(null).asService();
 
@@ -155,7 +159,7 @@ class ChangeReleaseIT {
                         "boughtBefore",
                         "over");
         assertThat(open.text("/openings/0/grade")).isEqualTo("VIP");
-        assertThat(open.time("/openings/0/at")).isBefore(Instant.now());
+        assertThat(open.time("/openings/0/at")).isBefore(TestClock.now());
         assertThat(open.time("/openings/1/at")).isEqualTo(forAll);
         assertThat(open.at("/openings/1/blocked")).hasToString("false");
         assertThat(
@@ -180,7 +184,7 @@ class ChangeReleaseIT {
     void the_lookup_calls_a_release_sold_out_only_if_it_keeps_no_unit_for_a_later_tier() {
         var single = merchant.opened(plan());
         merchant.change(single, "{\"quantity\":1}").expect(200);
-        var tiered = merchant.opened(plan().vipFirst(1, Instant.now().plusSeconds(600)));
+        var tiered = merchant.opened(plan().vipFirst(1, TestClock.now().plusSeconds(600)));
         var service = vip().withToken(null).asService();
         assertThat(service.get("/lookups/sales/" + single).at("soldOut")).hasToString("false");
 
@@ -236,16 +240,17 @@ class ChangeReleaseIT {
 
     @Test
     void an_event_that_ends_earlier_or_later_than_planned_closes_at_the_new_time() {
-        var start = Instant.now().minusSeconds(1);
+        var start = TestClock.now().minusSeconds(1);
         var inAnHour = start.plusSeconds(3_600);
         var shorter = merchant.opened(plan().startsAt(start).endsAt(inAnHour));
         var longer = merchant.opened(plan().startsAt(start).endsAt(inAnHour));
-        // An opening can take seconds, so the early end is set only afterwards.
-        var soon = Instant.now().plusSeconds(3);
+
+        var soon = TestClock.now().plusSeconds(60);
         merchant.endAt(longer, soon).expect(200);
 
         merchant.endAt(longer, inAnHour).expect(200);
         merchant.endAt(shorter, soon.plusSeconds(1)).expect(200);
+        TestClock.RUNNING.advanceTo(soon.plusSeconds(1));
 
         merchant.awaitStatus(shorter, "CLOSED");
         assertThat(enter(shorter).code()).isEqualTo("EVENT_CLOSED");
@@ -311,10 +316,12 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void an_event_that_is_deleted_while_it_asks_for_its_units_never_opens() {
+    void an_event_that_is_deleted_while_it_asks_for_its_units_never_opens(
+            @Autowired ShortenedTimeouts timeouts) {
+        timeouts.shorten();
         warehouse.silent(true);
-        var event = merchant.created(plan().startsAt(Instant.now()));
-        await().until(() -> !warehouse.allotments(event).isEmpty());
+        var event = merchant.created(plan().startsAt(TestClock.now()));
+        awaitAsTimePasses().until(() -> !warehouse.allotments(event).isEmpty());
 
         merchant.delete(event).expect(204);
         warehouse.repeats(warehouse.allotments(event));
@@ -334,8 +341,9 @@ class ChangeReleaseIT {
         merchant.command(visited, "close");
         merchant.command(unvisited, "close");
 
-        await().until(() -> merchant.delete(visited).code().equals("EVENT_HAS_CUSTOMERS"));
-        await().until(() -> merchant.delete(unvisited).status() == 204);
+        awaitAsTimePasses()
+                .until(() -> merchant.delete(visited).code().equals("EVENT_HAS_CUSTOMERS"));
+        awaitAsTimePasses().until(() -> merchant.delete(unvisited).status() == 204);
         await().until(() -> warehouse.isReturned(unvisited));
         assertThat(listed()).contains(visited.toString()).doesNotContain(unvisited.toString());
     }

@@ -38,6 +38,8 @@ final class LogVerifier {
                         System.out,
                         System.err,
                         "-proc:none",
+                        // Without it, javac would open all jars of the tests.
+                        "--class-path=" + directory,
                         "-d",
                         directory.toString(),
                         PROGRAM.toString());

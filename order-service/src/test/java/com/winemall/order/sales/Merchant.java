@@ -1,12 +1,13 @@
 package com.winemall.order.sales;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
+import com.winemall.test.TestClock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,18 +57,18 @@ final class Merchant implements AutoCloseable {
         return change(event, "{\"endsAt\":\"%s\"}".formatted(end));
     }
 
-    /// Lets a time of a ballot come now.
-    ///
     /// @param term such as `drawAt`
+    Instant timeOf(SaleId ballot, String term) {
+        return view(ballot).time("/ballot/" + term);
+    }
+
+    /// Advances the clock to a time of a ballot.
     void reach(SaleId ballot, String term) {
-        jdbc.sql(
-                        "update sale set ballot_terms = ballot_terms || jsonb_build_object(?::text, ?::text) where offer_id = ?")
-                .params(term, Instant.now().toString(), ballot.value())
-                .update();
-        jdbc.sql(
-                        "update ballot set due_at = null, progress = progress - 'dueAt' where offer_id = ?")
-                .param(ballot.value())
-                .update();
+        TestClock.RUNNING.advanceTo(timeOf(ballot, term));
+    }
+
+    void awaitStage(SaleId ballot, String stage) {
+        awaitAsTimePasses().until(() -> stageOf(ballot), stage::equals);
     }
 
     String stageOf(SaleId ballot) {
@@ -84,7 +85,8 @@ final class Merchant implements AutoCloseable {
     }
 
     void awaitStatus(SaleId event, String status) {
-        await().untilAsserted(() -> assertThat(view(event).text("status")).isEqualTo(status));
+        awaitAsTimePasses()
+                .untilAsserted(() -> assertThat(view(event).text("status")).isEqualTo(status));
     }
 
     /// @return its [SaleStatus], which tells more than the status in answers
@@ -96,22 +98,14 @@ final class Merchant implements AutoCloseable {
     }
 
     void awaitStored(SaleId event, String status) {
-        await().untilAsserted(() -> assertThat(storedStatus(event)).isEqualTo(status));
+        awaitAsTimePasses().untilAsserted(() -> assertThat(storedStatus(event)).isEqualTo(status));
     }
 
-    /// Keeps the timers of this test's events from slowing the next tests down. An ended event
-    /// would be looked at several times a second for ever, because no saga decides its orders.
+    /// Closes this test's events, so that their pools do not slow the next tests down.
     @Override
     public void close() {
         try (warehouse) {
             planned.forEach(event -> command(event, "close"));
-            jdbc.sql(
-                            """
-                            update sale set due_at = now() + interval '1 day'
-                            where status in ('SETTLED', 'RETURNING')
-                              and due_at < now() + interval '1 minute'
-                            """)
-                    .update();
         }
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.sales;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,9 +24,9 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
@@ -84,7 +85,7 @@ class OfferIT {
             shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
             shop.admin.awaitStatus(order, "PREPARING");
             shop.admin.awaitStatus(ofRed, "CANCELLED");
-            var end = Instant.now().plusSeconds(9_000).truncatedTo(ChronoUnit.SECONDS);
+            var end = TestClock.now().plusSeconds(9_000).truncatedTo(ChronoUnit.SECONDS);
             var rest = merchant.endAt(event, end).expect(200);
             assertThat(rest.time("endsAt")).isEqualTo(end);
             assertThat(rest.text("status")).isEqualTo("OPEN");
@@ -247,8 +248,10 @@ class OfferIT {
 
         merchant.command(allocation, "close").expect(200);
 
-        await().untilAsserted(() ->
-                assertThat(each(merchant.view(release), "quantity")).containsExactly("10", "20"));
+        awaitAsTimePasses()
+                .untilAsserted(() ->
+                        assertThat(each(merchant.view(release), "quantity"))
+                                .containsExactly("10", "20"));
         assertThat(merchant.warehouse.transferOf(allocation)).isEqualTo(itemOf(release, white));
     }
 
@@ -279,7 +282,8 @@ class OfferIT {
     private Answer calledOff(SaleId event, String query, String message) {
         var path = "/api/events/" + event + "/cancellation" + query;
         shop.admin.post(path, "{\"message\":\"%s\"}".formatted(message)).expect(200);
-        return await().until(() -> shop.admin.get(path), it -> it.at("finished").asBoolean());
+        return awaitAsTimePasses()
+                .until(() -> shop.admin.get(path), it -> it.at("finished").asBoolean());
     }
 
     private static String items(int quantity, ProductId... wines) {

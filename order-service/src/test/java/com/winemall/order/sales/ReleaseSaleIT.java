@@ -2,6 +2,7 @@ package com.winemall.order.sales;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.WINDOW;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +32,7 @@ import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.AnotherInstance;
@@ -39,11 +41,15 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
+import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.live.GatewayFeed;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.sales.core.SaleTimes;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.web.EntryWarmUp;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.LockWaits;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.Counter;
@@ -62,6 +68,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -221,7 +228,7 @@ class ReleaseSaleIT {
         var account = newGuest();
         var guest =
                 account.withToken(
-                        TestTokens.secondAccount(account.id(), Instant.now().plusSeconds(60)));
+                        TestTokens.secondAccount(account.id(), TestClock.now().plusSeconds(60)));
         enter(event, newGuest()).expect(201);
 
         var answer = enter(event, guest);
@@ -236,7 +243,7 @@ class ReleaseSaleIT {
     @Test
     void an_account_does_not_count_in_events_that_opened_before_its_period() {
         var event = merchant.opened(plan().quantity(10));
-        var now = Instant.now();
+        var now = TestClock.now();
         var guest = newGuest();
         var tooLate = guest.withToken(TestTokens.secondAccount(guest.id(), now.plusSeconds(60)));
         var inTime = guest.withToken(TestTokens.secondAccount(guest.id(), now.minusSeconds(3600)));
@@ -325,9 +332,7 @@ class ReleaseSaleIT {
         // The second message is repeated from the stored order.
         var order =
                 saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id())).orderId();
-        jdbc.sql("update customer_order set due_at = now() where id = ?")
-                .param(order.value())
-                .update();
+        TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
         saga.await(2, order, OrderPlaced.class);
         assertThat(placedOf(event))
                 .extracting(OrderPlaced::customerId, OrderPlaced::paymentWindow, OrderPlaced::zone)
@@ -375,7 +380,7 @@ class ReleaseSaleIT {
         enter(event, next);
 
         var members = open(Topics.USER_EVENTS);
-        var left = new CustomerLeft(gone.id(), 2, Instant.now());
+        var left = new CustomerLeft(gone.id(), 2, TestClock.now());
         members.send(left);
         members.send(left);
         await().untilAsserted(() -> assertThat(me(event, next).number("position")).isEqualTo(1));
@@ -393,7 +398,8 @@ class ReleaseSaleIT {
         var entry = enter(event, first);
         assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
 
-        accept(entry.orderId(), Duration.ofMillis(300));
+        toPay(entry.orderId(), first);
+        TestClock.RUNNING.advance(WINDOW);
         first.awaitStatus(entry.orderId(), "TIMEOUT");
         assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
         saga.cancel(entry.orderId(), CancelReason.PAYMENT_TIMEOUT);
@@ -457,7 +463,8 @@ class ReleaseSaleIT {
                 .isEqualTo("INVALID_TICKET");
         assertThat(enter(event, guest.with("Queue-Ticket", "forged")).code())
                 .isEqualTo("INVALID_TICKET");
-        await().until(() -> enter(event, guest.with("Queue-Ticket", ticket)).status() == 201);
+        awaitAsTimePasses()
+                .until(() -> enter(event, guest.with("Queue-Ticket", ticket)).status() == 201);
         assertThat(statistic(event, "queued")).isEqualTo(5);
     }
 
@@ -467,27 +474,32 @@ class ReleaseSaleIT {
     void an_event_contains_the_servers_time_for_countdowns() {
         var scheduled = merchant.created(plan());
         var open = merchant.opened(plan());
-        var before = Instant.now().minusMillis(1);
+        var before = TestClock.now().minusMillis(1);
 
         for (var event : List.of(scheduled, open)) {
-            assertThat(merchant.view(event).time("now")).isBetween(before, Instant.now());
+            assertThat(merchant.view(event).time("now")).isBetween(before, TestClock.now());
         }
     }
 
     @Test
     void an_event_opens_at_its_start() {
-        var startsAt = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+        var startsAt = TestClock.now().plusSeconds(60).truncatedTo(ChronoUnit.MICROS);
         var event = merchant.created(plan().quantity(5).startsAt(startsAt));
         assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
         assertThat(merchant.view(event).number("remaining")).isEqualTo(5);
+        TestClock.RUNNING.advanceTo(startsAt.minus(SaleTimes.ALLOTMENT_LEAD));
         await().until(() -> !warehouse.allotments(event).isEmpty() && hasPool(event));
 
-        assertThat(Instant.now()).isBefore(startsAt);
+        assertThat(TestClock.now()).isBefore(startsAt);
         var early = enter(event, newGuest());
         assertThat(early.code()).isEqualTo("EVENT_NOT_OPEN");
         assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
-        await().pollInterval(Duration.ofMillis(5))
-                .until(() -> enter(event, newGuest()).status() == 201);
+        var clicks =
+                inBackground(() ->
+                        await().pollInterval(Duration.ofMillis(5))
+                                .until(() -> enter(event, newGuest()), it -> it.status() == 201));
+        TestClock.RUNNING.advanceTo(startsAt.minus(Lottery.WINDOW_MIN));
+        clicks.join();
         assertThat(firstArrival(event)).as("of a click just before it").isEqualTo(startsAt);
         assertThat(merchant.view(event).text("status")).isEqualTo("OPEN");
     }
@@ -561,7 +573,7 @@ class ReleaseSaleIT {
         var event = merchant.opened(plan().quantity(1));
         var holiday =
                 "{\"until\":\"%s\",\"message\":{\"ko\":\"휴무\",\"en\":\"Away\"}}"
-                        .formatted(Instant.now().plusSeconds(60));
+                        .formatted(TestClock.now().plusSeconds(60));
         admin.put("/api/closure", holiday).expect(200);
         try {
             assertThat(
@@ -630,7 +642,7 @@ class ReleaseSaleIT {
     @Test
     void a_warm_up_places_orders_and_leaves_nothing_of_them(
             @Autowired EntryWarmUp warmUp, @Autowired Sales sales) {
-        var event = merchant.created(plan().quantity(1).startsAt(Instant.now().plusSeconds(600)));
+        var event = merchant.created(plan().quantity(1).startsAt(TestClock.now().plusSeconds(600)));
         var nextNumber = jdbc.sql("select nextval('customer_order_number')").query(Long.class);
         long before = nextNumber.single();
 
@@ -646,7 +658,7 @@ class ReleaseSaleIT {
 
     @Test
     void an_operator_can_open_an_event_early() {
-        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(600)));
+        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
         assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_NOT_OPEN");
 
         var opened = merchant.command(event, "open");
@@ -662,7 +674,7 @@ class ReleaseSaleIT {
     @Test
     void an_event_without_enough_stock_stays_scheduled_with_the_reason() {
         warehouse.has(wine, 4);
-        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(600)));
+        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
 
         var refused = merchant.command(event, "open");
 
@@ -704,13 +716,12 @@ class ReleaseSaleIT {
     @Test
     void an_earmark_is_repeated_in_case_the_news_of_more_units_is_lost() {
         warehouse.has(wine, 4);
-        var event = merchant.created(plan().quantity(10).startsAt(Instant.now().plusSeconds(600)));
+        var event =
+                merchant.created(plan().quantity(10).startsAt(TestClock.now().plusSeconds(600)));
         await().until(() -> merchant.view(event).has("missing"));
 
         warehouse.has(wine, 10);
-        jdbc.sql("update sale set due_at = due_at - interval '30 seconds' where id = ?")
-                .param(event.value())
-                .update();
+        TestClock.RUNNING.advance(SaleTimes.ALLOTMENT_RETRY_DELAY);
 
         await().until(() -> !merchant.view(event).has("missing"));
         assertThat(merchant.storedStatus(event)).isEqualTo("SCHEDULED");
@@ -719,18 +730,21 @@ class ReleaseSaleIT {
     @Test
     void an_event_without_enough_stock_at_its_start_retries() {
         warehouse.has(wine, 0);
-        var event = merchant.created(plan().quantity(5).startsAt(Instant.now()));
+        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now()));
         await().until(() -> merchant.view(event).has("reason"));
 
         warehouse.has(wine, 5);
 
-        merchant.awaitStatus(event, "OPEN");
+        awaitAsTimePasses(SaleTimes.ALLOTMENT_RETRY_DELAY)
+                .until(() -> merchant.view(event).text("status"), "OPEN"::equals);
     }
 
     @Test
-    void while_product_service_is_down_opening_answers_503_and_works_later() {
-        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(600)));
+    void while_product_service_is_down_opening_answers_503_and_works_later(
+            @Autowired ShortenedTimeouts timeouts) {
+        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
         warehouse.silent(true);
+        timeouts.shorten();
 
         var unanswered = merchant.command(event, "open");
 
@@ -808,7 +822,7 @@ class ReleaseSaleIT {
         assertThat(merchant.view(event).text("calledOff")).isEqualTo("Corked.");
         saga.await(pending, OrderCancelRequested.class);
         saga.cancel(pending, CancelReason.OPERATOR);
-        await().until(() -> admin.get(path).number("open") == 1);
+        awaitAsTimePasses().until(() -> admin.get(path).number("open") == 1);
         assertThat(admin.get(path).at("/finished").asBoolean()).isFalse();
         saga.commitStock(paying);
         payment.join();
@@ -816,7 +830,9 @@ class ReleaseSaleIT {
             assertThat(saga.await(order, OrderRefunded.class).amount()).isEqualTo(PRICE);
         }
         admin.post(path, "{\"message\":\"Again.\"}");
-        var done = await().until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
+        var done =
+                awaitAsTimePasses()
+                        .until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(4);
         assertThat(done.number("told")).isEqualTo(5);
         queues.await(
@@ -866,7 +882,9 @@ class ReleaseSaleIT {
 
         await().until(() -> cancelled.query(Long.class).single() == 120);
         awaitPlaced(120, event).forEach(it -> saga.cancel(it.orderId(), CancelReason.OPERATOR));
-        var done = await().until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
+        var done =
+                awaitAsTimePasses()
+                        .until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(120);
         assertThat(done.number("told")).isEqualTo(120);
     }
@@ -890,7 +908,7 @@ class ReleaseSaleIT {
         assertThat(admin.get(path).at("/finished").asBoolean()).isFalse();
         jdbc.sql(move).params("OPEN", event.value()).update();
         merchant.command(event, "close");
-        await().until(() -> admin.get(path).at("/finished").asBoolean());
+        awaitAsTimePasses().until(() -> admin.get(path).at("/finished").asBoolean());
         assertThat(admin.get(path).number("told")).isEqualTo(1);
     }
 
@@ -902,7 +920,7 @@ class ReleaseSaleIT {
         var event = merchant.opened(plan().quantity(1).waitingLine());
         var guests = Stream.generate(this::newGuest).limit(3).toList();
         guests.forEach(guest -> enter(event, guest));
-        var end = Instant.now().plusSeconds(5_000).truncatedTo(ChronoUnit.MICROS).toString();
+        var end = TestClock.now().plusSeconds(5_000).truncatedTo(ChronoUnit.MICROS).toString();
         var more = "{\"quantity\":%d,\"endsAt\":\"%s\"}";
 
         var refused = merchant.change(event, more.formatted(5, end));
@@ -965,7 +983,9 @@ class ReleaseSaleIT {
         assertThat(first.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofHours(24));
         accept(first.orderId());
-        accept(second.orderId(), Duration.ofMillis(500));
+        accept(second.orderId(), Duration.ofMinutes(1));
+        guests.get(1).awaitStatus(second.orderId(), "NOTPAYED");
+        TestClock.RUNNING.advance(Duration.ofMinutes(1));
         guests.get(1).awaitStatus(second.orderId(), "TIMEOUT");
         assertThat(warehouse.isReturned(event)).isFalse();
         assertThat(wishes(event).text("/content/0/customerId"))
@@ -1066,10 +1086,14 @@ class ReleaseSaleIT {
     @Test
     void an_event_closes_at_its_end_with_or_without_units() {
         warehouse.has(wine, 0);
-        var never = merchant.created(plan().openFor(Duration.ofMillis(1_500)));
+        var never = merchant.created(plan().openFor(Duration.ofMinutes(1)));
         var other = new ProductId(UUID.randomUUID());
         warehouse.has(other, 10);
-        var event = merchant.created(plan().product(other).openFor(Duration.ofMillis(1_500)));
+        var event = merchant.created(plan().product(other).openFor(Duration.ofMinutes(1)));
+
+        merchant.awaitStored(event, "OPEN");
+
+        TestClock.RUNNING.advance(Duration.ofMinutes(1));
 
         merchant.awaitStored(never, "CLOSED");
         merchant.awaitStored(event, "CLOSED");
@@ -1305,16 +1329,7 @@ class ReleaseSaleIT {
         assertThat(admin.get("/api/events/" + UUID.randomUUID() + "/holders").code())
                 .isEqualTo("EVENT_NOT_FOUND");
         late.get(path + "/entries").expect(403);
-        jdbc.sql(
-                        """
-                        update sale
-                        set opens_at = opens_at - interval '40 days',
-                            starts_at = starts_at - interval '40 days',
-                            ends_at = starts_at - interval '39 days'
-                        where id = :id
-                        """)
-                .param("id", event.value())
-                .update();
+        TestClock.RUNNING.advance(Duration.ofDays(31));
         housekeeping.tidy(history);
         assertThat(admin.get(path + "/entries").number("/page/totalElements")).isZero();
     }
@@ -1326,7 +1341,8 @@ class ReleaseSaleIT {
     void two_instances_admit_from_one_pool(@Autowired Environment settings) {
         try (var another = new AnotherInstance(settings, Map.of())) {
             var event =
-                    merchant.created(plan().quantity(100).startsAt(Instant.now().plusSeconds(600)));
+                    merchant.created(
+                            plan().quantity(100).startsAt(TestClock.now().plusSeconds(600)));
             assertThat(visitor.at(another.port()).get("/api/events/" + event).text("status"))
                     .isEqualTo("SCHEDULED");
 
@@ -1495,11 +1511,13 @@ class ReleaseSaleIT {
     }
 
     private OrderPlaced wished(Client guest) {
-        return saga.await(
-                OrderPlaced.class,
+        Predicate<OrderPlaced> isWished =
                 it ->
                         it.customerId().equals(guest.id())
-                                && it.lines().getFirst().unitPrice() != null);
+                                && it.lines().getFirst().unitPrice() != null;
+        return awaitAsTimePasses()
+                .until(() -> saga.received(OrderPlaced.class, isWished), it -> !it.isEmpty())
+                .getFirst();
     }
 
     /// The order that grants the customer's wish, after one that was refused.
@@ -1534,7 +1552,7 @@ class ReleaseSaleIT {
         assertThat(audit.number("sold")).isEqualTo(sold);
         assertThat(audit.number("withdrawn")).isEqualTo(withdrawn);
         assertThat(shop.brokenChecks()).isEmpty();
-        assertThat(shop.brokenChecksSince(Instant.now().minusSeconds(2))).isEmpty();
+        assertThat(shop.brokenChecksSince(TestClock.now().minusSeconds(2))).isEmpty();
     }
 
     private void accept(OrderId order) {

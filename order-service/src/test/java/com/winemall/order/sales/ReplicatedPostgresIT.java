@@ -24,6 +24,7 @@ import com.winemall.starter.notifications.NotificationListener;
 import com.winemall.starter.notifications.PostgresNotifications;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.ReplicatedPostgres;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +72,7 @@ class ReplicatedPostgresIT {
 
     @Autowired private ReplicatedPostgres postgres;
     @Autowired private OrderBatches batches;
-    @Autowired private OrderTimes times;
+
     @Autowired private TransactionOperations transaction;
     @Autowired private PostgresNotifications notifications;
     @Autowired private Probe probe;
@@ -207,8 +208,8 @@ class ReplicatedPostgresIT {
                 WhenOutOfStock.CANCEL,
                 Checkout.NONE,
                 null,
-                times,
-                Instant.now());
+                OrderTimes.STANDARD,
+                TestClock.now());
     }
 
     private void awaitNotification() {

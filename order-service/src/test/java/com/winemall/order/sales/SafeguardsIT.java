@@ -1,5 +1,6 @@
 package com.winemall.order.sales;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -13,10 +14,10 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -51,10 +52,9 @@ class SafeguardsIT {
     @Tag("nightly")
     void a_lottery_follows_the_secret_whose_hash_was_announced(@TempDir Path directory)
             throws Exception {
-        // The first sale and the first entry after a start can take longer than this lottery.
-        enter(merchant.opened(plan()), shop.newCustomer()).expect(201);
+
         var customers = Stream.generate(() -> shop.newCustomer().withKey("once")).limit(7).toList();
-        var start = Instant.now().plusSeconds(10);
+        var start = TestClock.now().plusSeconds(60);
         var event =
                 merchant.created(
                         plan().startsAt(start).quantity(4).safeguard("lotteryWindow", "PT1M"));
@@ -72,7 +72,7 @@ class SafeguardsIT {
         jdbc.sql("insert into former_customer (customer_id, left_at) values (?, now())")
                 .param(former.id().value())
                 .update();
-        await().until(() -> Instant.now().isAfter(start));
+        TestClock.RUNNING.advanceTo(start);
 
         var receipts =
                 customers.stream()
@@ -128,7 +128,7 @@ class SafeguardsIT {
     void the_people_in_a_lottery_are_told_when_it_is_called_off() {
         var event =
                 merchant.created(
-                        plan().startsAt(Instant.now().plusSeconds(300))
+                        plan().startsAt(TestClock.now().plusSeconds(300))
                                 .safeguard("lotteryWindow", "PT10M"));
         merchant.awaitStored(event, "OPEN");
         var customers = Stream.generate(shop::newCustomer).limit(3).toList();
@@ -138,17 +138,18 @@ class SafeguardsIT {
         var cancellation = "/api/events/" + event + "/cancellation";
         shop.admin.post(cancellation, "{\"message\":\"Corked.\"}");
 
-        await().untilAsserted(() ->
-                assertThat(shop.admin.get(cancellation).at("told").asInt()).isEqualTo(2));
+        awaitAsTimePasses()
+                .untilAsserted(() ->
+                        assertThat(shop.admin.get(cancellation).at("told").asInt()).isEqualTo(2));
     }
 
     @Test
     void a_release_can_be_limited_to_older_accounts_and_earlier_buyers() {
-        var cutOff = Instant.now().minusSeconds(3_600);
+        var cutOff = TestClock.now().minusSeconds(3_600);
         shop.paid();
-        var paysLate = Client.newPerson(port, id -> TestTokens.confirmedAt(id, Instant.now()));
+        var paysLate = Client.newPerson(port, id -> TestTokens.confirmedAt(id, TestClock.now()));
         var unpaid = acceptedOf(paysLate, paysLate.order(merchant.wine, 1).orderId());
-        var refunded = Client.newPerson(port, id -> TestTokens.confirmedAt(id, Instant.now()));
+        var refunded = Client.newPerson(port, id -> TestTokens.confirmedAt(id, TestClock.now()));
         var paid = acceptedOf(refunded, refunded.order(merchant.wine, 1).orderId());
         shop.refund(shop.pay(paid, refunded), 9_000);
         var event =
@@ -273,7 +274,7 @@ class SafeguardsIT {
     }
 
     private SaleId openBallot() {
-        var now = Instant.now();
+        var now = TestClock.now();
         var body =
                 """
                 {"kind":"BALLOT","name":"Winter","productId":"%s","quantity":6,"startsAt":"%s","endsAt":"%s",

@@ -1,6 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -20,8 +21,8 @@ final class SalePlanJson {
         body.put("name", "Noon");
         body.put("quantity", 10);
         body.put("price", 9_000);
-        startsAt(Instant.now().plusSeconds(300));
-        endsAt(Instant.now().plusSeconds(3_900));
+        startsAt(TestClock.now().plusSeconds(300));
+        endsAt(TestClock.now().plusSeconds(3_900));
     }
 
     static SalePlanJson plan() {
@@ -72,7 +73,7 @@ final class SalePlanJson {
 
     /// From now on.
     SalePlanJson openFor(Duration time) {
-        var now = Instant.now();
+        var now = TestClock.now();
         return startsAt(now).endsAt(now.plus(time));
     }
 
@@ -111,8 +112,8 @@ final class SalePlanJson {
     SalePlanJson ballot(boolean usesBeacon) {
         body.put("kind", "BALLOT");
         body.putObject("ballot")
-                .put("entriesUntil", Instant.now().plusSeconds(600).toString())
-                .put("drawAt", Instant.now().plusSeconds(900).toString())
+                .put("entriesUntil", TestClock.now().plusSeconds(600).toString())
+                .put("drawAt", TestClock.now().plusSeconds(900).toString())
                 .put("winsMax", 1)
                 .put("usesBeacon", usesBeacon);
         return this;

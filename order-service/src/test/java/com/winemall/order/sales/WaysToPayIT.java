@@ -16,6 +16,7 @@ import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -155,7 +156,7 @@ class WaysToPayIT {
     void the_audit_compares_a_transfer_with_the_entries_and_not_with_the_provider() {
         var order = awaitingTransfer();
         pay(order, Shop.TOTAL);
-        change("payment set updated_at = now() - interval '1 hour' where order_id", order);
+        TestClock.RUNNING.advance(AuditRule.PAYMENT_MATCHES_PROVIDER.grace());
         change("customer_order set money_balance = 1 where id", order);
 
         var broken = shop.brokenChecks();
@@ -236,7 +237,7 @@ class WaysToPayIT {
     /// Returns these columns of the order's rows in a sheet of today's statement.
     private List<String> statementOf(OrderId order, String sheet, int... columns)
             throws IOException {
-        var today = LocalDate.now(copy.get().zone());
+        var today = LocalDate.ofInstant(TestClock.now(), copy.get().zone());
         var file =
                 shop.admin
                         .with("Accept", XlsxWriter.TYPE)

@@ -2,6 +2,8 @@ package com.winemall.order.settings;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +21,7 @@ import com.winemall.order.Shop;
 import com.winemall.order.shop.RewindGate;
 import com.winemall.settings.Languages;
 import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -185,12 +188,12 @@ class SettingsIT {
 
             var renewed = topic.await(it -> it.version() > lost);
             assertThat(copy.read(renewed.document()).delivery().cost()).isEqualTo(4_100);
-            await().until(() -> copy.get().delivery().cost() == 4_100);
+            awaitAsTimePasses().until(() -> copy.get().delivery().cost() == 4_100);
             assertThat(save("delivery", costing(4_300)).number("/settings/version"))
                     .isGreaterThan(renewed.version());
         } finally {
             jdbc.sql("delete from database_rewind").update();
-            await().until(() -> !gate.isSellingStopped());
+            awaitAsTimePasses().until(() -> !gate.isSellingStopped());
         }
     }
 
@@ -444,6 +447,10 @@ class SettingsIT {
 
         try {
             jdbc.sql("select record_rewind()").query().singleRow();
+            // The database has recorded its own time, which is behind the advanced clock.
+            jdbc.sql("update database_rewind set noticed_at = ?")
+                    .param(utc(TestClock.now()))
+                    .update();
             var next = save("terms", "{\"ko\":\"둘\",\"en\":\"Two\"}").text(name);
 
             assertThat(next).isNotEqualTo(lost);
@@ -451,7 +458,7 @@ class SettingsIT {
                     .isEqualTo("Two");
         } finally {
             jdbc.sql("delete from database_rewind").update();
-            await().until(() -> !gate.isSellingStopped());
+            awaitAsTimePasses().until(() -> !gate.isSellingStopped());
         }
     }
 

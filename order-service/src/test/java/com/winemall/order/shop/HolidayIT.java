@@ -2,6 +2,7 @@ package com.winemall.order.shop;
 
 import static com.winemall.order.Shop.BAROLO;
 import static com.winemall.order.Shop.linesOf;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +11,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,7 +33,7 @@ class HolidayIT {
     @AutoClose private final Shop shop;
 
     private final JdbcClient jdbc;
-    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
     private final Instant tomorrow = now.plus(Duration.ofDays(1));
 
     HolidayIT(@LocalServerPort int port, JdbcClient jdbc) {
@@ -111,16 +113,19 @@ class HolidayIT {
         assertThat(planned.time("/closure/from")).isEqualTo(tomorrow);
         shop.customer.post("/api/orders", ORDER).expect(202);
 
-        assertThat(close(now, Instant.now().plusSeconds(3)).text("closed")).isEqualTo("true");
-
-        await().until(() -> shop.customer.post("/api/orders", ORDER).status() == 202);
+        TestClock.RUNNING.advanceTo(tomorrow);
+        shop.customer.post("/api/orders", ORDER).assertProblem(409, "SHOP_CLOSED");
+        assertThat(shop.admin.get("/api/closure").text("closed")).isEqualTo("true");
+        TestClock.RUNNING.advance(Duration.ofMinutes(1));
+        shop.customer.post("/api/orders", ORDER).expect(202);
         assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
     }
 
     @Test
     void a_holiday_that_another_instance_has_set_applies_here() {
         jdbc.sql(
-                        "update holiday_plan set closed_at = now(), open_at = now() + interval '1 day', message = jsonb_build_object('ko', '휴무', 'en', 'Away')")
+                        "update holiday_plan set closed_at = ?, open_at = ?, message = jsonb_build_object('ko', '휴무', 'en', 'Away')")
+                .params(utc(now), utc(tomorrow))
                 .update();
         jdbc.sql("notify holiday_changed, 'changed'").update();
 

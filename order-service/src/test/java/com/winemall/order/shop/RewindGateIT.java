@@ -1,7 +1,9 @@
 package com.winemall.order.shop;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.BAROLO;
 import static com.winemall.order.Shop.linesOf;
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +21,7 @@ import com.winemall.starter.database.ServerClock;
 import com.winemall.starter.rewind.PublishedMarks;
 import com.winemall.starter.rewind.Rewinds;
 import com.winemall.test.Backends;
+import com.winemall.test.TestClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +71,7 @@ class RewindGateIT {
     @AfterEach
     void sellAgain() {
         jdbc.sql("delete from database_rewind").update();
-        await().until(() -> !gate.isSellingStopped());
+        awaitAsTimePasses().until(() -> !gate.isSellingStopped());
     }
 
     @Test
@@ -78,7 +81,7 @@ class RewindGateIT {
         var one = "{\"quantity\":1}";
 
         jdbc.sql("delete from database_mark").update();
-        await().until(gate::isSellingStopped);
+        awaitAsTimePasses().until(gate::isSellingStopped);
 
         assertThat(
                         List.of(
@@ -113,16 +116,16 @@ class RewindGateIT {
         var withCoupon = ",\"couponCode\":\"SPRING\"";
         try {
             publish("coupon-service", true);
-            await().untilAsserted(() -> assertThatThrownBy(gate::requireCoupons));
+            awaitAsTimePasses().untilAsserted(() -> assertThatThrownBy(gate::requireCoupons));
             assertThat(shop.order(withCoupon).code()).isEqualTo("SELLING_STOPPED");
             shop.customer.post("/api/orders", ORDER).expect(202);
 
             publish("product-service", true);
-            await().until(gate::isSellingStopped);
+            awaitAsTimePasses().until(gate::isSellingStopped);
         } finally {
             publish("coupon-service", false);
             publish("product-service", false);
-            await().until(() -> shop.order(withCoupon).status() == 202);
+            awaitAsTimePasses().until(() -> shop.order(withCoupon).status() == 202);
         }
     }
 
@@ -134,11 +137,16 @@ class RewindGateIT {
         jdbc.sql("delete from database_mark").update();
 
         ship(order).assertProblem(409, "SHIPPING_STOPPED");
-        await().until(gate::isSellingStopped);
+        awaitAsTimePasses().until(gate::isSellingStopped);
+        // The database has recorded its own time, which is behind the advanced clock.
+        jdbc.sql("update database_rewind set lost_after = :now, noticed_at = :now")
+                .param("now", utc(TestClock.now()))
+                .update();
         assertThat(timing().at("rewinds")).isEmpty();
         jdbc.sql(
-                        "update database_rewind set noticed_at = now() - interval '1 minute', resolved_at = now(), resolved_by = 'Ada', reason = 'too early'")
+                        "update database_rewind set resolved_at = noticed_at, resolved_by = 'Ada', reason = 'too early'")
                 .update();
+        TestClock.RUNNING.advance(Duration.ofMinutes(1));
         var imported =
                 shop.admin
                         .with("Content-Type", "application/octet-stream")
@@ -164,12 +172,12 @@ class RewindGateIT {
         var intact = shop.paid();
         await().until(() ->
                 jdbc.sql(
-                                        "update payment set updated_at = now() - interval '6 days' where order_id = ? and status = 'CAPTURED'")
+                                        "update payment set updated_at = updated_at - interval '6 days' where order_id = ? and status = 'CAPTURED'")
                                 .param(refunded.value())
                                 .update()
                         == 1);
         provider.refundByHand(refunded);
-        provider.changedAt(refunded, Instant.now().minus(Duration.ofHours(119)));
+        provider.changedAt(refunded, TestClock.now().minus(Duration.ofHours(119)));
         assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(refunded.toString()));
 
         try {
@@ -178,9 +186,10 @@ class RewindGateIT {
             jdbc.sql(
                             """
                             insert into database_rewind (lost_after, noticed_at, resolved_at, resolved_by, reason)
-                            values (now() - interval '120 hours', now() - interval '117 hours', now(), 'Ada', 'too early'),
-                                   (now() - interval '2 minutes', now() - interval '1 minute', now(), 'Ada', 'too early')
+                            values (:now - interval '120 hours', :now - interval '117 hours', :now, 'Ada', 'too early'),
+                                   (:now - interval '2 minutes', :now - interval '1 minute', :now, 'Ada', 'too early')
                             """)
+                    .param("now", utc(TestClock.now()))
                     .update();
             reconciliation.compareLostPeriods();
             assertThat(shop.brokenChecks()).anyMatch(it -> it.contains("still being compared"));
@@ -212,8 +221,8 @@ class RewindGateIT {
         publish(
                 "product-service",
                 false,
-                Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MICROS));
-        await().until(stop::isInForce);
+                TestClock.now().minusSeconds(60).truncatedTo(ChronoUnit.MICROS));
+        awaitAsTimePasses().until(stop::isInForce);
         var early = ship(order);
         finishAudit(timing());
 
@@ -236,7 +245,7 @@ class RewindGateIT {
                     .isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
             // The running gate has to see the rewind begin, or it might see it only in the next
             // test.
-            await().until(gate::isSellingStopped);
+            awaitAsTimePasses().until(gate::isSellingStopped);
         } finally {
             publish("product-service", false);
         }
@@ -245,7 +254,7 @@ class RewindGateIT {
     @Test
     void a_shipped_order_that_its_saga_cancels_is_a_finding() {
         var order = shop.paid();
-        var before = Instant.now();
+        var before = TestClock.now();
         ship(order).expect(200);
 
         shop.saga.cancel(order, CancelReason.CUSTOMER_REQUEST);

@@ -21,8 +21,6 @@ import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
-import com.winemall.order.sales.core.SaleTimes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,14 +35,6 @@ import java.util.stream.Stream;
 /// The tables and the timer of one offer, around the real [LockedOffer] and [LockedShare]. They are
 /// in the database of the [SimulatedOrders].
 final class SimulatedSale implements SimulatedService {
-
-    private static final SaleTimes TIMES =
-            new SaleTimes(
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(8),
-                    Duration.ofSeconds(1));
 
     /// Small pages give each step of a ballot several transactions.
     private static final LockedBallot.PageSizes PAGES = new LockedBallot.PageSizes(3, 2, 2);
@@ -206,7 +196,6 @@ final class SimulatedSale implements SimulatedService {
         return new SaleContext(
                 orders.now(),
                 () -> new UUID(current().isRelease() ? 4 : current().isBallot() ? 11 : 8, ++ids),
-                TIMES,
                 orders.times(),
                 pool,
                 wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)),

@@ -70,11 +70,7 @@ final class SimulatedShop {
 
     private static final OrderSettings SETTINGS =
             new OrderSettings(
-                    new OrderTimes(
-                            Duration.ofDays(7),
-                            Duration.ofSeconds(30),
-                            Duration.ofMinutes(10),
-                            Duration.ZERO),
+                    OrderTimes.STANDARD,
                     new TimesToPay(Duration.ofMinutes(5), LONG_TIME_TO_PAY),
                     new FulfilmentSettings(
                             true, true, TIME_TO_COLLECT, List.of(World.STORE), Place.TARIFF),

@@ -84,7 +84,7 @@ final class World {
                     Duration.ofSeconds(60));
 
     static final OrderTimes ORDER_TIMES =
-            new OrderTimes(WAIT_MAX, Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ZERO);
+            new OrderTimes(WAIT_MAX, Duration.ofSeconds(30), Duration.ofSeconds(60));
     private static final List<Card> CARDS =
             List.of(
                     Card.OK,
@@ -116,12 +116,7 @@ final class World {
                             Duration.ofSeconds(60),
                             List.of(STORE),
                             Tariff.flat(DELIVERY_COST, DELIVERY_FREE_FROM, List.of())),
-                    new PaymentSettings(
-                            Duration.ZERO,
-                            Duration.ofMillis(500),
-                            Duration.ofSeconds(5),
-                            CHARGE_MIN,
-                            Duration.ofSeconds(10)),
+                    new PaymentSettings(CHARGE_MIN, Duration.ofSeconds(10)),
                     SimulatedProvider.WON,
                     new ConsumerLaw("KR", ZoneOffset.UTC, 7),
                     new Vat(null));

@@ -193,7 +193,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 batch.payments.put(payment.refundRefused(delay, reason, now));
             }
             case Unknown(var reason) -> {
-                var delay = batch.settings.payments().retryDelay(payment.failures());
+                var delay = PaymentSettings.retryDelay(payment.failures());
                 batch.payments.put(payment.postponed(now.plus(delay), reason, now));
             }
         }

@@ -5,21 +5,19 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param answerTimeout how long a payment request waits for the capture before it is answered with
-///   202; also how long a request for more time to pay waits for product-service
-/// @param retryMin delay after the provider's first failure; doubled after each further one
-/// @param retryMax the longest delay, and thus the longest time until a payment is retried after
-///   the provider has recovered
 /// @param chargeMin the smallest amount that the provider can charge, in minor units
 /// @param refundRetryDelay after the provider has refused a refund; six times as long after the
 ///   next refusal
 @ConfigurationProperties("winemall.payments")
 public record PaymentSettings(
-        @DefaultValue("5s") Duration answerTimeout,
-        @DefaultValue("500ms") Duration retryMin,
-        @DefaultValue("5s") Duration retryMax,
-        @DefaultValue("100") long chargeMin,
-        @DefaultValue("10m") Duration refundRetryDelay) {
+        @DefaultValue("100") long chargeMin, @DefaultValue("10m") Duration refundRetryDelay) {
+
+    /// The delay after the provider's first failure. It is doubled after each further one.
+    static final Duration RETRY_MIN = Duration.ofMillis(500);
+
+    /// The longest delay, and thus the longest time until a payment is retried after the provider
+    /// has recovered.
+    private static final Duration RETRY_MAX = Duration.ofSeconds(5);
 
     private static final int DOUBLINGS_MAX = 20;
 
@@ -41,8 +39,8 @@ public record PaymentSettings(
         return amount == 0 || amount >= chargeMin;
     }
 
-    public Duration retryDelay(int failures) {
-        var delay = retryMin.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
-        return delay.compareTo(retryMax) < 0 ? delay : retryMax;
+    static Duration retryDelay(int failures) {
+        var delay = RETRY_MIN.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
+        return delay.compareTo(RETRY_MAX) < 0 ? delay : RETRY_MAX;
     }
 }

@@ -163,8 +163,8 @@ public record Refund(
     Refund after(RefundAnswer answer, PaymentSettings settings, Instant now) {
         return switch (answer) {
             case Refunded _ -> refunded(now);
-            case RefundPending _ -> waiting(RefundState.ACCEPTED, null, settings, now);
-            case Disputed _, InDoubt _ -> waiting(RefundState.HELD, null, settings, now);
+            case RefundPending _ -> waiting(RefundState.ACCEPTED, null, now);
+            case Disputed _, InDoubt _ -> waiting(RefundState.HELD, null, now);
             case ChargedBack _ -> moved(RefundState.CHARGED_BACK, null, now, null);
             case RefundFailed(var reason) -> moved(RefundState.FAILED, reason, now, null);
             case RefundRefused(var reason) ->
@@ -181,11 +181,7 @@ public record Refund(
             case Unknown(var reason) ->
                     state == RefundState.REFUNDED
                             ? refunded(now)
-                            : waiting(
-                                    state,
-                                    state == RefundState.FAILED ? error : reason,
-                                    settings,
-                                    now);
+                            : waiting(state, state == RefundState.FAILED ? error : reason, now);
         };
     }
 
@@ -196,12 +192,11 @@ public record Refund(
     }
 
     /// The provider is asked again after a tenth of the time that the refund has waited.
-    private Refund waiting(
-            RefundState to, @Nullable String reason, PaymentSettings settings, Instant now) {
+    private Refund waiting(RefundState to, @Nullable String reason, Instant now) {
         var tenth = Duration.between(to == state ? since : now, now).dividedBy(10);
         long delay =
                 Math.max(
-                        settings.retryMin().toMillis(),
+                        PaymentSettings.RETRY_MIN.toMillis(),
                         Math.min(tenth.toMillis(), POLL_MAX.toMillis()));
         return moved(to, reason, now, now.plusMillis(delay));
     }

@@ -2,6 +2,7 @@ package com.winemall.order.orders.extension;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.OrderWatchers;
@@ -10,7 +11,6 @@ import com.winemall.order.orders.core.ExtensionRules.Outcome;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentExtension;
-import com.winemall.order.orders.core.PaymentSettings;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,19 +26,19 @@ class ExtendPaymentHandler {
     private final OrderBatches batches;
     private final OrderTable<PaymentExtension> extensions;
     private final OrderWatchers watchers;
-    private final PaymentSettings settings;
+    private final AnswerTimeouts timeouts;
 
     ExtendPaymentHandler(
             Orders orders,
             OrderBatches batches,
             OrderTable<PaymentExtension> extensions,
             OrderWatchers watchers,
-            PaymentSettings settings) {
+            AnswerTimeouts timeouts) {
         this.orders = orders;
         this.batches = batches;
         this.extensions = extensions;
         this.watchers = watchers;
-        this.settings = settings;
+        this.timeouts = timeouts;
     }
 
     /// @return empty if there is no such order, or it belongs to another customer
@@ -60,7 +60,7 @@ class ExtendPaymentHandler {
 
     private Outcome awaitReply(Order before) {
         var id = before.id();
-        watchers.await(before, _ -> true, settings.answerTimeout());
+        watchers.await(before, _ -> true, timeouts.payment());
         var order = orders.find(id).orElseThrow();
         if (!Objects.equals(order.paymentDueAt(), before.paymentDueAt())) {
             return new Outcome.Extended(order);

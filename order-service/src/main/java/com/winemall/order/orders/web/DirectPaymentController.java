@@ -2,6 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
+import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderLimits;
 import com.winemall.order.orders.OrderWatchers;
@@ -42,6 +43,7 @@ class DirectPaymentController {
     private final Orders orders;
     private final OrderBatches batches;
     private final OrderWatchers watchers;
+    private final AnswerTimeouts timeouts;
     private final OfferedWays offered;
     private final OrderLimits limits;
     private final TermsVersions termsVersions;
@@ -54,6 +56,7 @@ class DirectPaymentController {
             Orders orders,
             OrderBatches batches,
             OrderWatchers watchers,
+            AnswerTimeouts timeouts,
             OfferedWays offered,
             OrderLimits limits,
             TermsVersions termsVersions,
@@ -64,6 +67,7 @@ class DirectPaymentController {
         this.orders = orders;
         this.batches = batches;
         this.watchers = watchers;
+        this.timeouts = timeouts;
         this.offered = offered;
         this.limits = limits;
         this.termsVersions = termsVersions;
@@ -135,8 +139,7 @@ class DirectPaymentController {
     }
 
     private Order awaitHold(Order before) {
-        watchers.await(
-                before, it -> !it.awaitsLongerHold(), settings.get().payments().answerTimeout());
+        watchers.await(before, it -> !it.awaitsLongerHold(), timeouts.payment());
         var order = orders.find(before.id()).orElseThrow();
         if (order.awaitsLongerHold()) {
             throw new ProblemException(

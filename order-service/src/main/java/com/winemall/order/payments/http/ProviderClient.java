@@ -38,10 +38,8 @@ public final class ProviderClient {
     private final ProviderGuard guard;
     private final JsonMapper json = JsonMapper.builder().build();
 
-    /// @param timeLimit for one call; after it the payment's state is unknown
-    public ProviderClient(
-            RestClient.Builder builder, String url, Duration timeLimit, ProviderGuard guard) {
-        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
+    public ProviderClient(RestClient.Builder builder, String url, ProviderGuard guard) {
+        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, guard.timeLimit());
         this.http = builder.baseUrl(url).requestFactory(timeouts.requests()).build();
         this.guard = guard;
     }

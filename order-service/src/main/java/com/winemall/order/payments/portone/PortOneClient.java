@@ -38,7 +38,6 @@ final class PortOneClient {
                                         HttpStatus.BAD_GATEWAY::isSameCodeAs,
                                         (_, response) -> readBankError(response)),
                         settings.url(),
-                        settings.timeLimit(),
                         guard);
     }
 

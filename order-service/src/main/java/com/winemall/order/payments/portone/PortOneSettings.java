@@ -1,7 +1,6 @@
 package com.winemall.order.payments.portone;
 
 import com.winemall.starter.secret.Secret;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -9,7 +8,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// The settings for PortOne. Its console shows the secrets, the store's id and the channel's key.
 /// If PortOne is the provider, the service does not start without them.
 ///
-/// @param timeLimit for one call; after it the payment's state is unknown
 /// @param channelKey of a channel with manual confirmation
 /// @param payMethod what its window offers: `CARD`, or `EASY_PAY` for a wallet's own channel
 /// @param cashReceipt the kind of cash receipt that is passed to the window. Some payment companies
@@ -17,7 +15,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("winemall.payments.portone")
 record PortOneSettings(
         @DefaultValue("https://api.portone.io") String url,
-        @DefaultValue("5s") Duration timeLimit,
         @Nullable Secret apiSecret,
         @Nullable Secret webhookSecret,
         @Nullable String storeId,

@@ -1,7 +1,6 @@
 package com.winemall.order.payments.simulator;
 
 import com.winemall.starter.secret.Secret;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -9,11 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// The connection to the simulated provider. Its circuit breaker is configured under
 /// `resilience4j`.
 ///
-/// @param timeLimit for one call; after it the payment's state is unknown
 /// @param webhookSecret the key of the webhooks' signatures: `whsec_` and the key in base64.
 ///   Without it, all webhooks are refused.
 @ConfigurationProperties("winemall.payments.provider")
 record ProviderSettings(
-        @DefaultValue("http://127.0.0.1:8091") String url,
-        @DefaultValue("5s") Duration timeLimit,
-        @Nullable Secret webhookSecret) {}
+        @DefaultValue("http://127.0.0.1:8091") String url, @Nullable Secret webhookSecret) {}

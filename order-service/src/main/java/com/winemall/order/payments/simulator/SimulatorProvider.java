@@ -59,7 +59,7 @@ class SimulatorProvider implements PaymentProvider {
             ProviderGuard guard,
             Environment environment,
             Clock clock) {
-        this.http = new ProviderClient(builder, settings.url(), settings.timeLimit(), guard);
+        this.http = new ProviderClient(builder, settings.url(), guard);
         this.mode = mode;
         this.signatures =
                 settings.webhookSecret() == null

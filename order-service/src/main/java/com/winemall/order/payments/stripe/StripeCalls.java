@@ -40,7 +40,7 @@ final class StripeCalls {
                         .setApiKey(secretKey)
                         .setApiBase(settings.url())
                         .setConnectTimeout(CONNECT_TIMEOUT)
-                        .setReadTimeout((int) settings.timeLimit().toMillis())
+                        .setReadTimeout((int) guard.timeLimit().toMillis())
                         // The client does not retry, because this service retries payments from the
                         // database.
                         .setMaxNetworkRetries(0)

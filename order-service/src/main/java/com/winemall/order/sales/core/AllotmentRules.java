@@ -125,7 +125,7 @@ public record AllotmentRules(LockedSale sale) {
     private void earmarked(int units) {
         sale.available = sale.available == null ? units : Math.max(sale.available, units);
         if (sale.available < sale.plan.quantity()) {
-            dueBeforeNextStage(sale.times.allotmentRetryDelay());
+            dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
         } else if (sale.now.isBefore(allotsAt())) {
             sale.dueAt = allotsAt();
         } else {
@@ -161,7 +161,7 @@ public record AllotmentRules(LockedSale sale) {
             sale.opensAt = opening();
             // The news of more units will carry the id of this command.
             sale.effects.commands().add(earmarkStock());
-            dueBeforeNextStage(sale.times.allotmentRetryDelay());
+            dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
         } else {
             sale.growsTo = null;
             goOnWithUnits();
@@ -193,7 +193,7 @@ public record AllotmentRules(LockedSale sale) {
 
     void earmark() {
         sale.effects.commands().add(earmarkStock());
-        dueBeforeNextStage(sale.times.answerTimeout());
+        dueBeforeNextStage(SaleTimes.ANSWER_TIMEOUT);
     }
 
     void allot() {
@@ -209,7 +209,7 @@ public record AllotmentRules(LockedSale sale) {
 
     void ask(AllotmentCommand command) {
         sale.effects.commands().add(command);
-        sale.dueAt = sale.now.plus(sale.times.answerTimeout());
+        sale.dueAt = sale.now.plus(SaleTimes.ANSWER_TIMEOUT);
     }
 
     /// Makes a planned sale due after a delay, but no later than its allotment or its end.

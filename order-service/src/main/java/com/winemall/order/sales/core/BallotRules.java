@@ -20,7 +20,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
 
     @Override
     public Instant allotsAt() {
-        return sale.plan.startsAt().minus(sale.times.allotmentLead());
+        return sale.plan.startsAt().minus(SaleTimes.ALLOTMENT_LEAD);
     }
 
     /// New units need no action here, because [LockedBallot] counts them at each of its steps.

@@ -36,7 +36,7 @@ public record CancellationRules(LockedSale sale) {
 
     /// Refunds and stock follow as for any cancelled or reduced order.
     SaleCancellation nextStepOf(SaleCancellation running) {
-        var later = sale.now.plus(sale.times.returnInterval());
+        var later = sale.now.plus(SaleTimes.RETURN_INTERVAL);
         var orders = sale.records.cancellableOrders(ORDERS_PER_STEP);
         sale.effects.cancelledOrders().addAll(orders);
         var last = sale.offer.current().calledOffLast().stream().map(Sale::id).toList();

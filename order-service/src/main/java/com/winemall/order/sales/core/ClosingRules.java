@@ -69,7 +69,7 @@ public record ClosingRules(LockedSale sale) {
                         || (target != null && target.isOver());
         if (isGranting || sale.admission.awaitsOrders() || target == SaleStatus.ALLOTTING) {
             sale.status = SaleStatus.SETTLED;
-            sale.dueAt = sale.now.plus(sale.times.returnInterval());
+            sale.dueAt = sale.now.plus(SaleTimes.RETURN_INTERVAL);
         } else if (isForStaff && sale.admission.free() > 0) {
             sale.status = SaleStatus.KEPT;
             sale.dueAt = null;

@@ -229,7 +229,7 @@ public final class ListRules implements AdmissionRules {
                 return sale.plan.startsAt();
             }
             if (isAnotherWineComing()) {
-                return sale.now.plus(sale.times.returnInterval());
+                return sale.now.plus(SaleTimes.RETURN_INTERVAL);
             }
             sendFirstOffers();
             mails().offerAllWines();

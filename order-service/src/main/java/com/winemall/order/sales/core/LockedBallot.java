@@ -226,7 +226,7 @@ public final class LockedBallot {
 
     /// Only one page is sent in each interval, so that no message of an order waits behind many.
     private void tell() {
-        dueAt = first.now.plus(first.times.returnInterval());
+        dueAt = first.now.plus(SaleTimes.RETURN_INTERVAL);
         if (offer.items().stream().anyMatch(it -> it.records.hasUndecidedOrders())
                 || records.hasUntoldWinners(first.now.minus(WINNERS_LEAD_MAX))) {
             return;
@@ -284,7 +284,7 @@ public final class LockedBallot {
     }
 
     private void idle() {
-        dueAt = first.now.plus(first.times.returnInterval().multipliedBy(IDLE_INTERVALS));
+        dueAt = first.now.plus(SaleTimes.RETURN_INTERVAL.multipliedBy(IDLE_INTERVALS));
     }
 
     private Ballot store() {

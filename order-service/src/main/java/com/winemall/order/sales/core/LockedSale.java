@@ -21,7 +21,6 @@ public final class LockedSale {
     final SaleEffects effects = new SaleEffects();
 
     private final Sale stored;
-    final SaleTimes times;
     final AdmissionRules admission;
     final WishPolicy wishes;
 
@@ -50,7 +49,6 @@ public final class LockedSale {
         this.context = context;
         id = stored.id();
         now = context.now();
-        times = context.times();
         item = stored.item();
         plan = stored.plan();
         opensAt = stored.opensAt();
@@ -178,7 +176,7 @@ public final class LockedSale {
         new CounterRules(this).follow();
         var next = admission.keepTimes();
         if (shrinkage.lacking() > 0) {
-            next = earlier(next, now.plus(times.returnInterval()));
+            next = earlier(next, now.plus(SaleTimes.RETURN_INTERVAL));
         }
         if (!shrinkage.confirmed()) {
             effects.commands().add(allotment().reduceAllotment());
@@ -186,7 +184,7 @@ public final class LockedSale {
         if (growsTo != null) {
             effects.commands().add(allotment().allotStock());
         }
-        dueAt = current().awaitsUnits() ? earlier(next, now.plus(times.answerTimeout())) : next;
+        dueAt = current().awaitsUnits() ? earlier(next, now.plus(SaleTimes.ANSWER_TIMEOUT)) : next;
     }
 
     /// Returns whether the sale was closed or its end has passed, even if the timer is late.

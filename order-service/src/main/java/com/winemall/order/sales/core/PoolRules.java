@@ -25,7 +25,7 @@ final class PoolRules implements AdmissionRules {
     @Override
     public Instant allotsAt() {
         var widening = sale.plan.safeguards().lottery().minus(Lottery.WINDOW_MIN);
-        return sale.plan.startsAt().minus(widening).minus(sale.context.times().allotmentLead());
+        return sale.plan.startsAt().minus(widening).minus(SaleTimes.ALLOTMENT_LEAD);
     }
 
     @Override
@@ -92,7 +92,7 @@ final class PoolRules implements AdmissionRules {
             sale.opensAt = LockedSale.earlier(sale.opensAt, sale.now);
             return Optional.empty();
         }
-        if (sale.opensAt.isAfter(sale.now.plus(sale.context.times().allotmentLead()))) {
+        if (sale.opensAt.isAfter(sale.now.plus(SaleTimes.ALLOTMENT_LEAD))) {
             return Refusal.wrongStatus(
                     "Customers have been told until when they can enter the lottery");
         }

@@ -20,7 +20,6 @@ import java.util.function.ToIntFunction;
 public record SaleContext(
         Instant now,
         Supplier<UUID> ids,
-        SaleTimes times,
         OrderTimes orderTimes,
         ReleasePools pools,
         UnpaidLimits limits,

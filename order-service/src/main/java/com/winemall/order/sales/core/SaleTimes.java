@@ -1,30 +1,21 @@
 package com.winemall.order.sales.core;
 
-import jakarta.validation.constraints.AssertTrue;
 import java.time.Duration;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.validation.annotation.Validated;
 
-/// The times of sales. Their settings keep the prefix `winemall.events`.
-///
-/// @param allotmentLead how long before its start a release requests its allotment
-/// @param allotmentRetryDelay after a request for which there were too few units
-/// @param answerTimeout after which an unanswered request to product-service is repeated
-/// @param openTimeout how long an operator's request to open an event waits
-/// @param returnInterval between two checks whether an ended event can return its units
-@Validated
-@ConfigurationProperties("winemall.events")
-public record SaleTimes(
-        @DefaultValue("5s") Duration allotmentLead,
-        @DefaultValue("30s") Duration allotmentRetryDelay,
-        @DefaultValue("5s") Duration answerTimeout,
-        @DefaultValue("8s") Duration openTimeout,
-        @DefaultValue("1s") Duration returnInterval) {
+/// The times that all sales share.
+public final class SaleTimes {
 
-    /// A request to open an event that has its units already waits for its start.
-    @AssertTrue(message = "open-timeout must be longer than allotment-lead")
-    boolean isOpeningAwaited() {
-        return openTimeout.compareTo(allotmentLead) > 0;
-    }
+    /// A release requests its allotment this long before its start.
+    public static final Duration ALLOTMENT_LEAD = Duration.ofSeconds(5);
+
+    /// A request for which there were too few units is repeated after this delay.
+    public static final Duration ALLOTMENT_RETRY_DELAY = Duration.ofSeconds(30);
+
+    /// A request that product-service has not answered is repeated after this time.
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
+    /// An ended sale checks at this interval whether it can return its units.
+    static final Duration RETURN_INTERVAL = Duration.ofSeconds(1);
+
+    private SaleTimes() {}
 }

@@ -64,7 +64,6 @@ class ReleaseAdmissions implements PoolOwner {
     private final LiveBroadcast broadcast;
     private final Outbox outbox;
 
-    private final OrderTimes times;
     private final Clock clock;
 
     ReleaseAdmissions(
@@ -78,7 +77,6 @@ class ReleaseAdmissions implements PoolOwner {
             EntryResults results,
             LiveBroadcast broadcast,
             Outbox outbox,
-            OrderTimes times,
             Clock clock) {
         this.shop = shop;
         this.cache = cache;
@@ -93,7 +91,6 @@ class ReleaseAdmissions implements PoolOwner {
         this.broadcast = broadcast;
         this.outbox = outbox;
 
-        this.times = times;
         this.clock = clock;
     }
 
@@ -132,7 +129,7 @@ class ReleaseAdmissions implements PoolOwner {
                 new CustomerId(admission.person()),
                 lines.stream().map(it -> releaseOf(it.itemKey()).line(it.quantity())).toList(),
                 terms,
-                times,
+                OrderTimes.STANDARD,
                 now);
     }
 

@@ -18,13 +18,13 @@ import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.KnownMembers;
 import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -203,7 +203,7 @@ class SpreadsheetsIT {
                     return it.disputes().decide(DisputeStatus.LOST, "Kim");
                 });
         jdbc.sql("delete from dispute where order_id = :id").param("id", order.value()).update();
-        var today = LocalDate.now(ZoneOffset.UTC);
+        var today = LocalDate.now(TestClock.RUNNING);
 
         var rows =
                 sheet(

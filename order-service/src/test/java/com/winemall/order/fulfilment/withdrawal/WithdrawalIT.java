@@ -22,7 +22,8 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
-import java.time.Instant;
+import com.winemall.test.TestClock;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -151,7 +152,7 @@ class WithdrawalIT {
                         90_000,
                         210_000,
                         false,
-                        Instant.now().plus(Shop.WINDOW),
+                        TestClock.now().plus(Shop.WINDOW),
                         300_000L,
                         null,
                         null));
@@ -223,18 +224,19 @@ class WithdrawalIT {
     void customers_can_give_back_what_they_have_for_seven_days() {
         var unsent = shop.paid();
         var order = shop.delivered();
+        var late = shop.delivered();
 
         assertThat(request(unsent, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
         assertThat(request(order, ALMAVIVA, 3).code()).isEqualTo("NOT_WITHDRAWABLE");
         request(order, ALMAVIVA, 2).expect(201);
         assertThat(request(order, ALMAVIVA, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
-        // The short holidays of other tests can add one day to the period.
-        receivedDaysAgo(order, 9);
-        assertThat(request(order, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
-        receivedDaysAgo(order, 7);
+        TestClock.RUNNING.advance(Duration.ofDays(7));
         request(order, BAROLO, 1).expect(201);
         assertThat(shop.get(order, "/withdrawals").at("/withdrawals")).hasSize(2);
         assertThat(shop.get(order, "/withdrawals").text("until")).endsWith("T15:00:00Z");
+        // The short holidays of other tests can add one day to the period.
+        TestClock.RUNNING.advance(Duration.ofDays(2));
+        assertThat(request(late, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
     }
 
     @Test
@@ -298,17 +300,5 @@ class WithdrawalIT {
 
     private static String body(ProductId wine, int quantity) {
         return "{\"productId\":\"%s\",\"quantity\":%d}".formatted(wine, quantity);
-    }
-
-    private void receivedDaysAgo(OrderId order, int days) {
-        jdbc.sql(
-                        """
-                        update customer_order
-                        set received_at = now() - :days * interval '1 day'
-                        where id = :id
-                        """)
-                .param("days", days)
-                .param("id", order.value())
-                .update();
     }
 }

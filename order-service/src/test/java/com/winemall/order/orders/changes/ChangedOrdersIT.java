@@ -1,5 +1,6 @@
 package com.winemall.order.orders.changes;
 
+import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -99,13 +100,13 @@ class ChangedOrdersIT {
     void a_cursor_from_before_a_restore_is_refused(@Autowired Rewinds rewinds) {
         try {
             jdbc.sql("select record_rewind()").query().singleRow();
-            await().until(() -> rewinds.open().isPresent());
+            awaitAsTimePasses().until(() -> rewinds.open().isPresent());
 
             program.get(CHANGES + cursor).assertProblem(410, "CURSOR_INVALIDATED");
             program.get(CHANGES + program.get(CHANGES).text("cursor")).expect(200);
         } finally {
             jdbc.sql("delete from database_rewind").update();
-            await().until(() -> rewinds.open().isEmpty());
+            awaitAsTimePasses().until(() -> rewinds.open().isEmpty());
         }
     }
 

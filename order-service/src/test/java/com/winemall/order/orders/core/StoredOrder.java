@@ -45,21 +45,10 @@ import org.springframework.util.ReflectionUtils;
 /// Barolo for 20,000 won, with a discount of 1,000 won: the lines' shares are 750 and 250.
 public final class StoredOrder {
 
-    public static final OrderTimes TIMES =
-            new OrderTimes(
-                    Duration.ofDays(7),
-                    Duration.ofSeconds(30),
-                    Duration.ofMinutes(10),
-                    Duration.ofSeconds(4));
+    public static final OrderTimes TIMES = OrderTimes.STANDARD;
     static final TimesToPay TIMES_TO_PAY =
             new TimesToPay(Duration.ofMinutes(5), Duration.ofMinutes(10));
-    static final PaymentSettings PAYMENTS =
-            new PaymentSettings(
-                    Duration.ofSeconds(5),
-                    Duration.ofMillis(500),
-                    Duration.ofSeconds(5),
-                    100,
-                    Duration.ofMinutes(10));
+    static final PaymentSettings PAYMENTS = new PaymentSettings(100, Duration.ofMinutes(10));
     static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     static final Instant DUE = NOON.plus(TIMES_TO_PAY.paymentWindow());
     static final OrderId ID = new OrderId(new UUID(0, 1));

@@ -19,11 +19,13 @@ import com.winemall.contracts.reply.OrderReply;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.ShortenedTimeouts;
 import com.winemall.test.TestTopic;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @OrderServiceTest
@@ -73,7 +75,8 @@ class PaymentExtensionIT {
     }
 
     @Test
-    void a_late_reply_moves_the_deadline() {
+    void a_late_reply_moves_the_deadline(@Autowired ShortenedTimeouts timeouts) {
+        timeouts.shorten();
         var order = shop.accepted();
         var before = shop.get(order).time("paymentDueAt");
 

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.leaving;
 
+import static com.winemall.starter.jdbc.Rows.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
@@ -14,8 +15,8 @@ import com.winemall.order.Shop;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.test.StoredText;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -49,7 +50,7 @@ class CustomerLeftIT {
         assertThat(shop.get(contract).text("termsVersion")).isEqualTo("template");
 
         try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
-            members.send(new CustomerLeft(shop.customer.id(), 3, Instant.now()));
+            members.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
         }
 
         shop.customer.awaitStatus(unpaid, "CANCELLED");
@@ -68,7 +69,7 @@ class CustomerLeftIT {
         jdbc.sql(
                         """
                         update customer_order
-                        set updated_at = now() - interval '5 years 2 days'
+                        set updated_at = updated_at - interval '5 years 2 days'
                         where id = :id
                         """)
                 .param("id", contract.value())
@@ -82,11 +83,12 @@ class CustomerLeftIT {
     void the_orders_of_customers_who_left_earlier_are_read_by_the_timer_only(
             @Autowired TransactionOperations transaction) {
         var order = orderToAddress();
-        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, :now)")
+                .param("now", utc(TestClock.now()))
                 .param("id", shop.customer.id().value())
                 .update();
 
-        var another = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, Instant.now());
+        var another = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, TestClock.now());
         transaction.executeWithoutResult(_ -> customers.handle(List.of(another)));
 
         var afterPoll = shop.get(order).text("status");
@@ -131,15 +133,15 @@ class CustomerLeftIT {
                         "{\"reason\":\"Kim called\",\"message\":\"Dear Kim\",\"amount\":1000,\"restock\":false}")
                 .expect(201);
         shop.awaitRefunds(order, "REFUNDED");
-        jdbc.sql("insert into former_customer (customer_id, left_at) values (?, now())")
-                .param(shop.customer.id().value())
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (?, ?)")
+                .params(shop.customer.id().value(), utc(TestClock.now()))
                 .update();
         var refunds = "/api/orders/" + order + "/refunds";
         customers.deletePersonalData();
         assertThat(shop.admin.get(refunds).body().toString()).contains("Kim called", "Dear Kim");
 
         jdbc.sql(
-                        "update customer_order set updated_at = now() - interval '5 years 2 days' where id = ?")
+                        "update customer_order set updated_at = updated_at - interval '5 years 2 days' where id = ?")
                 .param(order.value())
                 .update();
         customers.deletePersonalData();
@@ -186,7 +188,7 @@ class CustomerLeftIT {
     private void leave() {
         var contact = new Contact("kim@example.test", "Kim", "ko");
         try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
-            members.send(new CustomerLeft(shop.customer.id(), 3, Instant.now(), contact));
+            members.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now(), contact));
         }
     }
 
@@ -211,8 +213,9 @@ class CustomerLeftIT {
                         insert into payment (
                             order_id, amount, status, attempt, authorize_until, captured_at,
                             updated_at)
-                        values (:id, 0, 'RETURNED', 1, now(), now(), now())
+                        values (:id, 0, 'RETURNED', 1, :now, :now, :now)
                         """)
+                .param("now", utc(TestClock.now()))
                 .param("id", order.value())
                 .update();
     }

@@ -16,7 +16,9 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.test.TestClock;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -85,10 +87,7 @@ class CancelLinesIT {
         var order = shop.accepted();
         cancel(order, BAROLO, 1);
 
-        jdbc.sql(
-                        "update order_reduction set due_at = due_at - interval '1 hour' where order_id = ?")
-                .param(order.value())
-                .update();
+        TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
 
         var repeated = shop.saga.await(2, order, OrderReduced.class);
 

@@ -99,7 +99,7 @@ class RefundIT {
                         .contains("down"));
         provider.down(false);
 
-        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
+        assertThat(shop.saga.awaitAfterRetry(order, OrderRefunded.class).amount()).isEqualTo(5_000);
         assertThat(provider.booksOf(order).returned()).isEqualTo(5_000);
     }
 

@@ -441,7 +441,6 @@ class PortOneProviderTest {
         var settings =
                 new PortOneSettings(
                         portOne.url(),
-                        timeLimit,
                         new Secret("secret"),
                         new Secret(Base64.getEncoder().encodeToString(KEY)),
                         storeId,
@@ -449,6 +448,6 @@ class PortOneProviderTest {
                         "CARD",
                         cashReceipt);
         return new PortOneProvider(
-                settings, () -> mode, RestClient.builder(), TestGuard.of(meters), clock);
+                settings, () -> mode, RestClient.builder(), TestGuard.of(timeLimit, meters), clock);
     }
 }

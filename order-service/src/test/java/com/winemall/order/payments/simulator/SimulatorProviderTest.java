@@ -308,12 +308,12 @@ class SimulatorProviderTest {
     }
 
     private PaymentProvider provider(Duration timeLimit) {
-        var settings = new ProviderSettings(simulator.url(), timeLimit, new Secret(WEBHOOK_SECRET));
+        var settings = new ProviderSettings(simulator.url(), new Secret(WEBHOOK_SECRET));
         return new SimulatorProvider(
                 settings,
                 () -> WON,
                 RestClient.builder(),
-                TestGuard.of(meters),
+                TestGuard.of(timeLimit, meters),
                 new MockEnvironment(),
                 new TestClock(Instant.ofEpochSecond(1_614_265_330)));
     }

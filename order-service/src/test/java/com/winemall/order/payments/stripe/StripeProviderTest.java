@@ -525,17 +525,13 @@ class StripeProviderTest {
             @Nullable String publishableKey, Duration timeLimit, PaymentMode mode) {
         var settings =
                 new StripeSettings(
-                        stripe.url(),
-                        timeLimit,
-                        new Secret("sk_live_1"),
-                        new Secret(SECRET),
-                        publishableKey);
+                        stripe.url(), new Secret("sk_live_1"), new Secret(SECRET), publishableKey);
         return new StripeProvider(
                 settings,
                 new ShopUrl("https://shop.example"),
                 () -> InitialSettings.of(Map.of("winemall.shop.name", "Cave")),
                 () -> mode,
-                TestGuard.of(new SimpleMeterRegistry()),
+                TestGuard.of(timeLimit, new SimpleMeterRegistry()),
                 clock);
     }
 }

@@ -54,15 +54,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     static final String STAFF = "merchant";
 
     private static final Duration A_WHILE = Duration.ofSeconds(5);
-    private static final SaleTimes TIMES =
-            new SaleTimes(
-                    A_WHILE,
-                    Duration.ofSeconds(30),
-                    A_WHILE,
-                    Duration.ofSeconds(8),
-                    Duration.ofSeconds(1));
-    private static final OrderTimes ORDER_TIMES =
-            new OrderTimes(A_WHILE, A_WHILE, A_WHILE, A_WHILE);
+
+    private static final OrderTimes ORDER_TIMES = new OrderTimes(A_WHILE, A_WHILE, A_WHILE);
 
     Sale sale;
     Instant now = NOON.minus(Duration.ofDays(1));
@@ -243,7 +236,6 @@ final class StoredSale implements SaleRecords, ReleasePools {
         return new SaleContext(
                 now,
                 UUID::randomUUID,
-                TIMES,
                 ORDER_TIMES,
                 this,
                 wanted ->
