@@ -2,7 +2,6 @@ package com.winemall.allinone;
 
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.KnownSettings;
-
 import java.io.IOException;
 import java.util.List;
 

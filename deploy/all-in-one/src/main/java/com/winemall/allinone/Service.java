@@ -7,7 +7,6 @@ import com.winemall.orchestrator.OrchestratorApplication;
 import com.winemall.order.OrderApplication;
 import com.winemall.product.ProductApplication;
 import com.winemall.user.UserApplication;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,13 +1,11 @@
 package com.winemall.embedded;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
-
 import javax.sql.DataSource;
 
 /// A PostgreSQL server process that listens on localhost and accepts any password. It keeps running

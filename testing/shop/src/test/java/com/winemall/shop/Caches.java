@@ -5,12 +5,10 @@ import static com.winemall.shop.Shop.eventually;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.winemall.gateway.shared.SharedAnswers;
 import com.winemall.settings.CurrentSettings;
-
+import java.util.List;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.test.util.ReflectionTestUtils;
-
-import java.util.List;
 
 /// The copies of settings and answers that the services keep in memory. They expire after seconds
 /// of real time, so a test would have to wait for them, or would see the shop of the test before.

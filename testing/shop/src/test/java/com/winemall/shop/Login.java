@@ -3,7 +3,6 @@ package com.winemall.shop;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.test.TestClock;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

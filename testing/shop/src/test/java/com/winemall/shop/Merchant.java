@@ -1,11 +1,7 @@
 package com.winemall.shop;
 
 import static com.winemall.shop.Shop.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +15,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The shop's administrator, who does through the API what the console does. After each test, the
 /// wines and sales of that test leave the shelf, and the settings get their former values.

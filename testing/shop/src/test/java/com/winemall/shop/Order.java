@@ -1,16 +1,13 @@
 package com.winemall.shop;
 
 import static com.winemall.shop.Shop.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.MallClient.Answer;
-
-import tools.jackson.databind.JsonNode;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /// An order as its customer sees it. Each method asks the shop again.
 public record Order(Shopper customer, String id) {

@@ -6,12 +6,6 @@ import com.winemall.simulators.SimulatorsApplication;
 import com.winemall.test.Backends;
 import com.winemall.test.RunningClock;
 import com.winemall.test.TestClock;
-
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.util.FileSystemUtils;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,6 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.FileSystemUtils;
 
 /// Runs the seven services and the simulators of their providers in this JVM, with the settings of
 /// the local mall. They use free ports, the [Backends] and the [RunningClock].

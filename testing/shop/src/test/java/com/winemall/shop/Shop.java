@@ -9,15 +9,13 @@ import com.winemall.local.client.Mailbox;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.wines.SampleShop;
 import com.winemall.test.TestClock;
-
-import org.awaitility.core.ConditionFactory;
-
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ConditionFactory;
 
 /// The real shop, as `./mall up --fresh` leaves it: the seven services with the sample wines and
 /// the sample release, and simulators of the outside providers. Tests reach it only through its

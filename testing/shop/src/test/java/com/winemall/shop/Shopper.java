@@ -1,7 +1,6 @@
 package com.winemall.shop;
 
 import com.winemall.local.client.MallClient.Answer;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -19,13 +19,6 @@ final class AdvancedRedisTime implements BeanPostProcessor {
     private static final String REDIS = "com.winemall.redis.Redis";
 
     private static final String TIME = "redis.call('TIME')";
-    private static final String ADVANCED_TIME =
-            """
-            (function(real)
-              local micros = real[2] + %d
-              return { string.format('%%.0f', real[1] + math.floor(micros / 1000000)), micros %% 1000000 }
-            end)(redis.call('TIME'))\
-            """;
 
     private final TestClock clock;
 
@@ -61,8 +54,16 @@ final class AdvancedRedisTime implements BeanPostProcessor {
         }
 
         private static RedisScript<?> advanced(RedisScript<?> script, long micros) {
-            var text = script.getScriptAsString().replace(TIME, ADVANCED_TIME.formatted(micros));
-            return RedisScript.of(text, List.class);
+            var advancedTime =
+                    """
+                    (function(real)
+                      local micros = real[2] + %d
+                      return { string.format('%%.0f', real[1] + math.floor(micros / 1000000)), micros %% 1000000 }
+                    end)(redis.call('TIME'))\
+                    """
+                            .formatted(micros);
+            return RedisScript.of(
+                    script.getScriptAsString().replace(TIME, advancedTime), List.class);
         }
     }
 }

@@ -4,17 +4,15 @@ import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.KafkaBroker;
 import com.winemall.embedded.PostgresServer;
 import com.winemall.embedded.RedisServer;
-
-import org.springframework.boot.SpringApplication;
-import org.springframework.util.FileSystemUtils;
-import org.springframework.util.function.SingletonSupplier;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.boot.SpringApplication;
+import org.springframework.util.FileSystemUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Embedded servers with a temporary directory.
 final class EmbeddedBackends implements Backends {

@@ -11,7 +11,6 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
 import static com.winemall.order.orders.core.StoredOrder.canceled;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -25,11 +24,6 @@ import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.orders.web.OrderView;
-
-import org.junit.jupiter.api.Test;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +42,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Applies every rule to every order until no new kind of order appears. `PossibleOrdersIT` of the
 /// gateway renders those of [#FILE]; `-Dwinemall.orders.write=true` writes it again.

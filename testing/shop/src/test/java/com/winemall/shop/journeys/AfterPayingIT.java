@@ -3,18 +3,15 @@ package com.winemall.shop.journeys;
 import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @DisplayName("Handing over and refunding")
 class AfterPayingIT extends Journey {

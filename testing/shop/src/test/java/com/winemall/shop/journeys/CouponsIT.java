@@ -3,16 +3,13 @@ package com.winemall.shop.journeys;
 import static com.winemall.shop.Shopper.atOnce;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.shop.Shopper;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @DisplayName("Coupons")
 class CouponsIT extends Journey {

@@ -2,20 +2,16 @@ package com.winemall.shop.journeys;
 
 import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Stock.available;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.shop.LoggedErrors;
 import com.winemall.shop.Wine;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
-import tools.jackson.databind.JsonNode;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 @DisplayName("Replenishing from the factory")
 class FactoryIT extends Journey {

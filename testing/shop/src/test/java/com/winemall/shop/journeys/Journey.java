@@ -5,7 +5,6 @@ import com.winemall.local.client.MallClient.Answer;
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Shop;
 import com.winemall.shop.ShopTest;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 

@@ -3,19 +3,16 @@ package com.winemall.shop.journeys;
 import static com.winemall.shop.Shopper.atOnce;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.shop.Order;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @DisplayName("Ordering from the shelf")
 class OrderingIT extends Journey {

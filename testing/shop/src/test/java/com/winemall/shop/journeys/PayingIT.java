@@ -2,18 +2,15 @@ package com.winemall.shop.journeys;
 
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @DisplayName("Paying")
 class PayingIT extends Journey {

@@ -4,19 +4,16 @@ import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Shopper.atOnce;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.shop.Order;
 import com.winemall.shop.Sale;
 import com.winemall.shop.Shopper;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @DisplayName("Releases, ballots and allocations")
 class SalesIT extends Journey {

@@ -2,7 +2,6 @@ package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedAnswer;
-
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.Duration;
