@@ -129,9 +129,15 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
         // After a payment, the shop may need a moment to confirm the bottles.
         await (amount > 0 ? repeatWhileAway(collect) : collect());
       } catch (error) {
-        // The amount may have changed since the order was found.
-        if (error instanceof Refused) setOrder(await get(apiPath("/api/orders/{id}", { id })));
-        throw error;
+        if (!(error instanceof Refused)) throw error;
+        const present = await get(apiPath("/api/orders/{id}", { id }));
+        // A repeated request is refused if the first one has succeeded and its answer was lost.
+        const hasOwnEntry = present.directPayment?.entries?.some((it) => it.id === entryId);
+        if (present.status !== "COLLECTED" || !hasOwnEntry) {
+          // The amount may have changed since the order was found.
+          setOrder(present);
+          throw error;
+        }
       }
       setDone(true);
     });
