@@ -94,7 +94,7 @@ export function ShelfPage() {
           <Heading id="wines">{text.count({ wines: page.totalElements })}</Heading>
         </Filters>
         {content.length > 0 && match !== "EXACT" && <p role="status">{text.similar}</p>}
-        {content.length === 0 && (
+        {content.length === 0 && isSearching && (
           <p>
             {text.none} <a href="/">{text.showAll}</a>
           </p>
