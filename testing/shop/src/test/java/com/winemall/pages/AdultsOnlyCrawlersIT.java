@@ -1,46 +1,62 @@
 package com.winemall.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import com.winemall.gateway.Tokens;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.TestPropertySource;
-
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
+import com.winemall.shop.Wine;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-@FakeShopTest
-@TestPropertySource(properties = "winemall.shop.adult-check=ACCESS")
+@ShopTest
 @Tag("slow")
 class AdultsOnlyCrawlersIT {
 
+    private final Shop shop;
     private final String address;
+    private Wine wine;
+    private Sale release;
 
-    AdultsOnlyCrawlersIT(FakeShop shop, @LocalServerPort int port) {
-        shop.open();
-        this.address = "http://127.0.0.1:" + port;
+    AdultsOnlyCrawlersIT(Shop shop) {
+        this.shop = shop;
+        this.address = shop.url().toString();
+    }
+
+    @BeforeEach
+    void show_wines_only_to_adults() {
+        var merchant = shop.merchant();
+        wine = merchant.addWine(6);
+        release = merchant.openSale(wine, 6, Map.of());
+        merchant.changeAccess("age", age -> age.put("adultCheck", "ACCESS"));
     }
 
     @Test
     void where_only_adults_see_wines_no_document_tells_of_them() throws Exception {
-        assertThat(get("/products/" + FakeShop.ALMAVIVA)).contains("noindex").doesNotContain("og:");
-        assertThat(get("/events/open")).contains("noindex").doesNotContain("og:");
+        assertThat(get("/products/" + wine.id())).contains("noindex").doesNotContain("og:");
+        assertThat(get("/events/" + release.id())).contains("noindex").doesNotContain("og:");
         assertThat(get("/sitemap.xml")).contains("/terms").doesNotContain("/products/", "/events/");
     }
 
     @Test
     void only_adults_get_a_release_with_its_document() throws Exception {
-        var adults = get("/events/open", "Cookie", "access=" + Tokens.ofAnAdult("kim"));
-        var others = get("/events/open", "Cookie", "access=" + Tokens.of("lee"));
-        var visitors = get("/events/open");
+        var adult = shop.newShopper();
+
+        var adults = get("/events/" + release.id(), "Cookie", "access=" + adult.login().token());
+        var others =
+                get(
+                        "/events/" + release.id(),
+                        "Cookie",
+                        "access=" + ShoppingTest.signUp(shop).token());
+        var visitors = get("/events/" + release.id());
 
         assertThat(PageRoutesIT.answersIn(adults).propertyNames())
-                .contains("/api/events/open")
+                .contains(release.path())
                 .hasSize(5);
         assertThat(PageRoutesIT.answersIn(others).propertyNames())
                 .containsExactly("/api/closure", "/api/fulfilment", "/api/stores");

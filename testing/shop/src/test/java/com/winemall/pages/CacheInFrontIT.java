@@ -3,20 +3,10 @@ package com.winemall.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.winemall.embedded.FreePorts;
-import com.winemall.gateway.Tokens;
-import com.winemall.settings.AdultsOnly;
-import com.winemall.settings.AgeRule;
-import com.winemall.settings.CurrentSettings;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
+import com.winemall.shop.FailingWine;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -30,15 +20,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The gateway behind nginx, configured as `docs/operations.md` says. Only the ports and the paths
 /// differ, and there is no HTTPS.
-@FakeShopTest
+@ShopTest
 @Tag("nightly")
 class CacheInFrontIT {
 
@@ -46,27 +42,29 @@ class CacheInFrontIT {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String RELEASE = "/events/open";
-    private static final String STATE = "/api/events/open";
 
-    private final FakeShop shop;
-    private final GatewaySettings settings;
-    private final int gateway;
+    private final Shop shop;
     private final int port = FreePorts.one();
 
     @TempDir private Path directory;
     private Process nginx;
 
-    CacheInFrontIT(FakeShop shop, CurrentSettings settings, @LocalServerPort int gateway) {
+    /// The paths of a release's page, and of its state in the API.
+    private String release;
+
+    private String state;
+
+    CacheInFrontIT(Shop shop) {
         this.shop = shop;
-        this.settings = new GatewaySettings(settings);
-        this.gateway = gateway;
     }
 
     @BeforeEach
     void start_nginx() throws IOException {
         assumeTrue(Files.isExecutable(NGINX), "Needs Debian's nginx");
-        shop.open();
+        var sale = shop.merchant().openSale(shop.merchant().addWine(6), 6, Map.of());
+        release = "/events/" + sale.id();
+        state = sale.path();
+        shop.caches().refreshGateway();
         var file = Files.writeString(directory.resolve("nginx.conf"), configuration());
         var log = directory.resolve("nginx.log");
         nginx =
@@ -80,7 +78,7 @@ class CacheInFrontIT {
 
     @AfterEach
     void stop_nginx() {
-        settings.close();
+
         if (nginx != null) {
             nginx.destroy();
             nginx.onExit().join();
@@ -92,11 +90,11 @@ class CacheInFrontIT {
         var document =
                 fromCache(() ->
                         get(
-                                RELEASE + "?mail=" + UUID.randomUUID(),
+                                release + "?mail=" + UUID.randomUUID(),
                                 "Cookie",
                                 "session=1; access=" + UUID.randomUUID()));
 
-        assertThat(document).contains(STATE);
+        assertThat(document).contains(state);
         var asset =
                 Pattern.compile("/assets/[^\"]+")
                         .matcher(document)
@@ -105,7 +103,7 @@ class CacheInFrontIT {
                         .getFirst()
                         .group();
         assertThat(fromCache(() -> get(asset))).isNotEmpty();
-        assertThat(stored()).anyMatch(it -> it.contains(STATE));
+        assertThat(stored()).anyMatch(it -> it.contains(state));
     }
 
     @Test
@@ -124,9 +122,9 @@ class CacheInFrontIT {
 
     @Test
     void nothing_that_is_for_a_member_is_stored() throws Exception {
-        var cookie = "access=" + Tokens.of("kim");
+        var cookie = "access=" + shop.newShopper().login().token();
 
-        for (var path : List.of(RELEASE, "/coupons", "/orders/1", "/console", "/api/users/me")) {
+        for (var path : List.of(release, "/coupons", "/orders/1", "/console", "/api/users/me")) {
             assertThat(get(path, "Cookie", cookie).statusCode()).as(path).isEqualTo(200);
         }
 
@@ -135,29 +133,29 @@ class CacheInFrontIT {
 
     @Test
     void a_document_that_lacks_an_answer_is_not_stored() throws Exception {
-        assertThat(get("/products/" + FakeShop.FAILING).statusCode()).isEqualTo(200);
+        assertThat(get("/products/" + FailingWine.ID).statusCode()).isEqualTo(200);
 
         assertThat(stored()).isEmpty();
     }
 
     @Test
     void nothing_behind_the_adult_check_is_stored() throws Exception {
-        settings.set(new AgeRule(AdultsOnly.ACCESS));
-        var adult = "access=" + Tokens.ofAnAdult("kim");
+        showWinesOnlyToAdults();
+        var adult = "access=" + shop.newShopper().login().token();
 
-        await().atMost(TIMEOUT).until(() -> get(RELEASE, "Cookie", adult).body().contains(STATE));
+        await().atMost(TIMEOUT).until(() -> get(release, "Cookie", adult).body().contains(state));
 
-        assertThat(get(RELEASE).body()).doesNotContain(STATE);
+        assertThat(get(release).body()).doesNotContain(state);
         assertThat(stored()).isEmpty();
     }
 
     @Test
     void a_stored_release_is_gone_soon_after_the_adult_check_is_switched_on() {
-        assertThat(fromCache(() -> get(RELEASE))).contains(STATE);
+        assertThat(fromCache(() -> get(release))).contains(state);
 
-        settings.set(new AgeRule(AdultsOnly.ACCESS));
+        showWinesOnlyToAdults();
 
-        await().atMost(Duration.ofSeconds(5)).until(() -> !get(RELEASE).body().contains(STATE));
+        await().atMost(Duration.ofSeconds(5)).until(() -> !get(release).body().contains(state));
     }
 
     private static String fromCache(Callable<HttpResponse<String>> request) {
@@ -195,10 +193,19 @@ class CacheInFrontIT {
                         .collect(Collectors.joining(" "));
         return "daemon off; master_process off; pid %s/nginx.pid;".formatted(directory)
                 + documented
-                        .replace("127.0.0.1:8080", "127.0.0.1:" + gateway)
+                        .replace("127.0.0.1:8080", "127.0.0.1:" + shop.url().getPort())
+                        // The gateway lets caches store only the documents of the shop's own
+                        // address.
+                        .replace(
+                                "include /etc/nginx/proxy_params;",
+                                "proxy_set_header Host " + shop.url().getAuthority() + ";")
                         .replace("8443 ssl", "127.0.0.1:" + port)
                         .replaceAll("ssl_certificate.*", "")
                         .replace("/var/lib/nginx", directory.toString())
                         .replace("http {", "http { access_log off; " + temporary);
+    }
+
+    private void showWinesOnlyToAdults() {
+        shop.merchant().changeAccess("age", age -> age.put("adultCheck", "ACCESS"));
     }
 }

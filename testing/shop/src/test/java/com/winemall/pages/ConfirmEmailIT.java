@@ -1,76 +1,55 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-
-import com.microsoft.playwright.Page;
+import static com.winemall.shop.Shop.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.util.Map;
 
 /// Members who have not confirmed their address or cannot log in, in a browser.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class ConfirmEmailIT {
-
-    private final FakeShop shop;
-    private final String address;
-
-    ConfirmEmailIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
-
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-    }
+class ConfirmEmailIT extends ShoppingTest {
 
     @Test
-    void a_member_who_confirms_the_address_on_another_device_can_continue(Page page) {
-        StorefrontIT.logIn(page, address);
-        shop.confirmedAtRefresh.set(2);
-        page.route(
-                "**/api/users/me/confirmations",
-                route -> route.fulfill(new Route.FulfillOptions().setStatus(202)));
-        page.navigate(address + "/coupons");
+    void a_member_who_confirms_the_address_on_another_device_can_continue() {
+        merchant.startCampaign(10, 50_000, Map.of());
+        var member = signUp(shop);
+        logInWithForm(member);
+        open("/coupons");
 
-        button(page, "Get this coupon").first().click();
-        button(page, "Send the link again").click();
+        button("Get this coupon").click();
+        button("Send the link again").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
-        button(page, "Get this coupon").first().click();
+        eventually().until(() -> shop.mailbox().to(member.email()).size() == 2);
+        var token = awaitLink(member.email(), "/confirm").split("token=")[1];
+        shop.gateway().post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
+        button("Get this coupon").click();
 
-        assertThat(page.getByText("42nd in the queue")).isVisible();
+        assertThat(button("Give back")).isVisible();
         assertThat(page.getByText("Please confirm")).isHidden();
     }
 
     @Test
-    void only_a_visitor_is_offered_to_log_in_after_confirming(Page page) {
-        page.route(
-                "**/api/users/confirmations",
-                route -> route.fulfill(new Route.FulfillOptions().setStatus(204)));
+    void only_a_visitor_is_offered_to_log_in_after_confirming() {
+        var visitor = signUp(shop);
+        var member = signUp(shop);
         var next = page.getByRole(AriaRole.MAIN).getByRole(AriaRole.LINK);
 
-        page.navigate(address + "/confirm?token=x");
-        button(page, "Confirm").click();
+        page.navigate(awaitLink(visitor.email(), "/confirm"));
+        button("Confirm").click();
         assertThat(next).hasAttribute("href", "/login");
 
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/confirm?token=x");
-        button(page, "Confirm").click();
+        logIn(member);
+        page.navigate(awaitLink(member.email(), "/confirm"));
+        button("Confirm").click();
         assertThat(next).hasAttribute("href", "/");
     }
 
     @Test
-    void a_locked_login_lasts_as_long_as_the_server_says(Page page) {
+    void a_locked_login_lasts_as_long_as_the_server_says() {
         page.route(
                 "**/api/session",
                 route ->
@@ -80,7 +59,7 @@ class ConfirmEmailIT {
                                         .setHeaders(Map.of("Retry-After", "30"))
                                         .setContentType("application/problem+json")
                                         .setBody("{\"status\":429,\"code\":\"LOGIN_LOCKED\"}")));
-        page.navigate(address + "/login");
+        open("/login");
 
         page.getByLabel("Email address").fill("kim@example.com");
         page.getByLabel("Password").fill("wrong");

@@ -1,66 +1,76 @@
 package com.winemall.pages;
 
+import static com.winemall.pages.ShoppingTest.pageOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-
-import org.junit.jupiter.api.AfterEach;
+import com.winemall.shop.FailingWine;
+import com.winemall.shop.Merchant;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
+import com.winemall.shop.Wine;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import java.io.ByteArrayInputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.regex.Pattern;
-
-import javax.imageio.ImageIO;
-
 /// What search engines and messengers read, which run no scripts.
-@FakeShopTest
+@ShopTest
 @Tag("slow")
 class CrawlersIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Pattern PRODUCT = Pattern.compile("ld\\+json\">(.*?)</script>");
+    private static final Map<String, ?> ALMAVIVA =
+            Map.of(
+                    "producerKo",
+                    "비냐 알마비바",
+                    "nameKo",
+                    "알마비바",
+                    "vintage",
+                    2020,
+                    "price",
+                    250_000,
+                    "descriptionKo",
+                    "안데스 산기슭 자갈밭에서 자랐습니다.");
 
-    private final List<String> added = new ArrayList<>();
-    private final FakeShop shop;
+    private final Shop shop;
+    private final Merchant merchant;
     private final String address;
 
-    CrawlersIT(FakeShop shop, @LocalServerPort int port) {
+    CrawlersIT(Shop shop) {
         this.shop = shop;
-        this.address = "http://127.0.0.1:" + port;
+        this.merchant = shop.merchant();
+        this.address = shop.url().toString();
     }
 
     @BeforeEach
-    void open_the_shop() {
-        shop.open();
-    }
-
-    @AfterEach
-    void remove_the_added_wines() {
-        added.forEach(shop.wines::remove);
+    void give_the_shop_a_name_that_has_to_be_escaped() {
+        merchant.changeSettings("look", look -> look.put("name", "Test \"Cellar\""));
+        shop.caches().refreshGateway();
     }
 
     @Test
     void a_wine_has_its_title_picture_price_and_availability() {
-        var path = wineLikeAlmaviva(Map.of());
+        var path = pageOf(wineLikeAlmaviva(7, Map.of()));
 
         var page = described(path + "?utm_source=kakao");
 
@@ -86,7 +96,7 @@ class CrawlersIT {
 
     @Test
     void a_bottle_has_the_merchants_sku_and_its_barcode() {
-        var path = wineLikeAlmaviva(Map.of("sku", "ALM-20", "barcode", "4006381333931"));
+        var path = pageOf(wineWithCodes(Map.of("sku", "ALM-20", "barcode", "4006381333931")));
 
         var product = product(described(path));
 
@@ -96,39 +106,30 @@ class CrawlersIT {
 
     @Test
     void a_case_does_not_have_the_barcode_of_its_bottles() {
-        var path = wineLikeAlmaviva(Map.of("packSize", 6, "barcode", "4006381333931"));
+        var path = pageOf(wineWithCodes(Map.of("packSize", 6, "barcode", "4006381333931")));
 
         assertThat(product(described(path)).has("gtin")).isFalse();
     }
 
     @Test
-    void the_merchants_photo_is_shown_and_texts_cannot_become_html() {
+    void the_merchants_photo_is_shown_and_texts_cannot_become_html() throws Exception {
         var name = "\"></title></script><img src=x>$1";
-        var photo = "/api/products/1/photo/abc";
+        var wine = wineLikeAlmaviva(0, Map.of("nameKo", name));
+        var photo = addPhoto(wine);
 
-        var page =
-                described(
-                        wineLikeAlmaviva(Map.of("titleKo", name, "photo", photo, "available", 0)));
+        var page = described(pageOf(wine));
 
         assertThat(page).doesNotContain("<img").contains("content=\"" + address + photo + "\"");
-        assertThat(product(page).path("name").asString()).isEqualTo(name);
+        assertThat(product(page).path("name").asString()).isEqualTo("비냐 알마비바 " + name + " 2020");
         assertThat(product(page).at("/offers/availability").asString()).endsWith("/OutOfStock");
     }
 
     @Test
     void a_wine_whose_bottles_are_all_in_a_release_has_the_offer_of_that_release() {
-        var path = wineLikeAlmaviva(Map.of("available", 0));
-        shop.releases
-                .events
-                .get("open")
-                .putAll(
-                        Map.of(
-                                "productId",
-                                path.substring(path.lastIndexOf('/') + 1),
-                                "price",
-                                777_000));
+        var wine = wineLikeAlmaviva(6, Map.of());
+        merchant.openSale(wine, 6, Map.of("price", 777_000));
 
-        var offer = product(described(path)).path("offers");
+        var offer = product(described(pageOf(wine))).path("offers");
 
         assertThat(offer.path("price").asString()).isEqualTo("777000");
         assertThat(offer.path("availability").asString()).endsWith("/LimitedAvailability");
@@ -136,28 +137,32 @@ class CrawlersIT {
 
     @Test
     void the_preview_of_a_release_begins_with_its_date_and_its_price() {
-        shop.releases
-                .events
-                .get("before")
-                .putAll(Map.of("startsAt", "2099-12-04T05:00:00Z", "price", 777_000));
+        var seoul = ZoneId.of("Asia/Seoul");
+        var day = LocalDate.ofInstant(shop.now(), seoul).plusDays(3);
+        var start = day.atTime(14, 0).atZone(seoul).toInstant();
+        var release =
+                merchant.planSale(
+                        wineLikeAlmaviva(6, Map.of()), 6, start, Map.of("price", 777_000));
 
-        assertThat(described("/events/before"))
-                .contains("\"og:description\" content=\"12월 4일 (금) 14:00 · 777,000원 · ");
+        var date = DateTimeFormatter.ofPattern("M월 d일 (E)", Locale.KOREAN).format(day);
+        assertThat(described(pageOf(release)))
+                .contains("\"og:description\" content=\"" + date + " 14:00 · 777,000원 · ");
     }
 
     @Test
     void the_picture_in_a_mail_is_the_present_photo_or_else_a_drawn_bottle() throws Exception {
-        var photo = "/api/products/1/photo/abc";
+        var wine = wineLikeAlmaviva(7, Map.of());
+        var photo = addPhoto(wine);
 
-        assertThat(pictureOf(wineLikeAlmaviva(Map.of("photo", photo)))).isEqualTo(photo);
-        assertThat(pictureOf(wineLikeAlmaviva(Map.of("type", "WHITE"))))
+        assertThat(pictureOf(pageOf(wine))).isEqualTo(photo);
+        assertThat(pictureOf(pageOf(wineLikeAlmaviva(7, Map.of("type", "WHITE")))))
                 .isEqualTo("/bottles/white.png");
-        assertThat(pictureOf("/products/" + FakeShop.FAILING)).isEqualTo("/bottles/red.png");
+        assertThat(pictureOf("/products/" + FailingWine.ID)).isEqualTo("/bottles/red.png");
     }
 
     @Test
     void the_substitute_for_a_picture_that_could_not_be_read_is_not_stored() throws Exception {
-        var answer = get("/products/" + FakeShop.FAILING + "/picture", BodyHandlers.discarding());
+        var answer = get("/products/" + FailingWine.ID + "/picture", BodyHandlers.discarding());
 
         assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
     }
@@ -170,10 +175,9 @@ class CrawlersIT {
 
     @Test
     void a_release_has_its_wine() {
-        var page = described("/events/open");
+        var page = described(pageOf(merchant.openSale(wineLikeAlmaviva(6, Map.of()), 6, Map.of())));
 
-        assertThat(page)
-                .contains("<title>베가 시실리아 우니코 2011 한정 판매 – Test &quot;Cellar&quot;</title>");
+        assertThat(page).contains("<title>비냐 알마비바 2020 한정 판매 – Test &quot;Cellar&quot;</title>");
         assertThat(product(page).at("/offers/availability").asString())
                 .endsWith("/LimitedAvailability");
     }
@@ -189,7 +193,7 @@ class CrawlersIT {
 
     @Test
     void a_wine_is_not_called_unknown_while_its_service_fails() throws Exception {
-        var page = get("/products/" + FakeShop.FAILING, BodyHandlers.ofString());
+        var page = get("/products/" + FailingWine.ID, BodyHandlers.ofString());
 
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body())
@@ -208,24 +212,33 @@ class CrawlersIT {
 
     @Test
     void the_page_of_an_archived_wine_opens_but_is_not_for_search_engines() {
-        var archived = wineLikeAlmaviva(Map.of("status", "ARCHIVED", "forSale", false));
+        var wine = wineLikeAlmaviva(7, Map.of());
+        merchant.login().patch(wine.path(), Map.of("status", "ARCHIVED")).expect(200);
 
-        assertThat(answer(archived, 200)).contains("noindex").doesNotContain("schema.org");
+        assertThat(answer(pageOf(wine), 200)).contains("noindex").doesNotContain("schema.org");
     }
 
     @Test
     void the_sitemap_has_all_wines_that_are_for_sale() {
-        var offSale = wineLikeAlmaviva(Map.of("forSale", false));
-        for (int i = 0; i < 100; i++) {
-            wineLikeAlmaviva(Map.of());
-        }
-        var onSecondPage = wineLikeAlmaviva(Map.of());
+        var offSale = wineLikeAlmaviva(7, Map.of("forSale", false));
+        var wine = wineLikeAlmaviva(12, Map.of());
+        var open = merchant.openSale(wine, 6, Map.of());
+        var closed = merchant.openSale(wine, 6, Map.of());
+        merchant.post(closed.path() + "/close", Map.of());
+        // The gateway reads a hundred wines at a time, newest first.
+        var onSecondPage =
+                merchant.read("/api/products?sort=newest&size=100&page=1")
+                        .at("/content/0/id")
+                        .asString();
 
         assertThat(answer("/robots.txt", 200)).contains("Sitemap: " + address + "/sitemap.xml\n");
         assertThat(answer("/sitemap.xml", 200))
-                .contains("<loc>" + address + "/</loc>", "/events/open<", onSecondPage + "<")
-                .containsOnlyOnce(FakeShop.ALMAVIVA)
-                .doesNotContain(offSale, "/events/closed", "/orders", "{id}");
+                .contains(
+                        "<loc>" + address + "/</loc>",
+                        pageOf(open) + "<",
+                        "/products/" + onSecondPage + "<")
+                .containsOnlyOnce(wine.id())
+                .doesNotContain(offSale.id(), closed.id(), "/orders", "{id}");
     }
 
     @ParameterizedTest
@@ -236,14 +249,21 @@ class CrawlersIT {
         assertThat(ImageIO.read(new ByteArrayInputStream(png.body())).getWidth()).isEqualTo(1200);
     }
 
-    private String wineLikeAlmaviva(Map<String, Object> special) {
-        var id = UUID.randomUUID().toString();
-        var wine = new HashMap<>(shop.wines.get(FakeShop.ALMAVIVA));
-        wine.putAll(special);
-        wine.put("id", id);
-        shop.wines.put(id, wine);
-        added.add(id);
-        return "/products/" + id;
+    private Wine wineLikeAlmaviva(int bottles, Map<String, ?> special) {
+        return merchant.addWine(bottles, ShoppingTest.with(ALMAVIVA, special));
+    }
+
+    /// Gives a wine a photo, and returns the photo's path.
+    private String addPhoto(Wine wine) throws Exception {
+        var png = get("/bottles/red.png", BodyHandlers.ofByteArray()).body();
+        var request =
+                HttpRequest.newBuilder(URI.create(address + wine.path() + "/photo"))
+                        .header("Authorization", "Bearer " + merchant.login().token())
+                        .header("Content-Type", "image/png")
+                        .PUT(BodyPublishers.ofByteArray(png));
+        assertThat(HTTP.send(request.build(), BodyHandlers.discarding()).statusCode())
+                .isEqualTo(204);
+        return merchant.read(wine.path()).get("photo").asString();
     }
 
     /// On a busy machine the first call of a service may take longer than a page waits.
@@ -271,5 +291,12 @@ class CrawlersIT {
                         .header("Accept", "text/html")
                         .build(),
                 body);
+    }
+
+    /// The wine is deleted after the test, because an archived wine would keep its codes.
+    private Wine wineWithCodes(Map<String, ?> codes) {
+        var wine = wineLikeAlmaviva(0, codes);
+        merchant.afterTest(() -> merchant.login().delete(wine.path()).expect(204));
+        return wine;
     }
 }

@@ -2,190 +2,179 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.pages.Console.action;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
-
+import com.winemall.shop.Order;
+import com.winemall.shop.Shopper;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 
 /// The address of an order, its parcels, and what its customer does afterwards.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class DeliveryPagesIT {
+class DeliveryPagesIT extends ShoppingTest {
 
-    private static final Map<String, Object> HOME =
-            FakeDeliveries.address("Kim Seoyeon", "1 Home-ro");
-    private static final Map<String, Object> OFFICE =
-            FakeDeliveries.address("Lee Jun", "2 Office-ro");
+    private static final Map<String, ?> HOME =
+            with(delivery("Kim Seoyeon", "1 Home-ro"), Map.of("note", "Ring twice"));
+    private static final int BOX_ORDERS_MAX = 10;
 
-    private final FakeShop shop;
-    private final String address;
-
-    DeliveryPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+    private Shopper customer;
 
     @BeforeEach
-    void open_the_shop() {
-        shop.open();
-        shop.orders
-                .get("PREPARING")
-                .put(
-                        "fulfilment",
-                        Map.of("type", "DELIVERY", "address", HOME, "note", "Ring twice"));
-        shop.orders
-                .get("SHIPPING")
-                .put("shipment", FakeDeliveries.shipment("CJ", List.of("6811", "6812")));
+    void meet_a_customer() {
+        customer = shop.newShopper();
     }
 
     @Test
-    void the_last_address_is_filled_in_and_an_earlier_one_is_chosen_or_removed(Page page) {
+    void the_last_address_is_filled_in_and_an_earlier_one_is_chosen_or_removed() {
         remember();
-        checkOut(page);
-        assertThat(field(page, "Street and town")).hasValue("1 Home-ro");
-        assertThat(field(page, "Note to the courier (optional)")).hasValue("Ring twice");
+        checkOutForDelivery();
+        assertThat(field("Street and town")).hasValue("1 Home-ro");
+        assertThat(field("Note to the courier (optional)")).hasValue("Ring twice");
 
-        button(page, "Remove this address from the list").click();
-        assertThat(field(page, "Street and town")).isEmpty();
-        assertThat(shop.deliveries.earlier).hasSize(1);
-        field(page, "Previous addresses")
+        button("Remove this address from the list").click();
+        assertThat(field("Street and town")).isEmpty();
+        assertThat(customer.login().get("/api/addresses").list()).hasSize(1);
+        field("Previous addresses")
                 .selectOption(new SelectOption().setLabel("Lee Jun, 2 Office-ro, 30128"));
-        assertThat(field(page, "Street and town")).hasValue("2 Office-ro");
-        field(page, "Note to the courier (optional)").fill("Second floor");
+        assertThat(field("Street and town")).hasValue("2 Office-ro");
+        field("Note to the courier (optional)").fill("Second floor");
 
-        assertThat(order(page)).contains("2 Office-ro", "Lee Jun", "note=Second floor");
+        assertThat(order()).contains("2 Office-ro", "Lee Jun", "\"note\":\"Second floor\"");
         assertThat(page.getByText("Note to the courier: Second floor")).isVisible();
     }
 
     @Test
-    void at_home_the_address_is_searched_for_and_no_country_is_asked(Page page) {
-        checkOut(page);
-        field(page, "Name").fill("Kim");
-        field(page, "Phone").fill("010");
-        assertThat(field(page, "Country")).hasCount(0);
+    void at_home_the_address_is_searched_for_and_no_country_is_asked() {
+        checkOutForDelivery();
+        field("Name").fill("Kim");
+        field("Phone").fill("010");
+        assertThat(field("Country")).hasCount(0);
 
-        search(page, "서울");
+        // The local mall's directory is never down, and finds no search too vague.
+        page.route(
+                "**/api/addresses/searches",
+                route -> refuse(route, 422, "ADDRESS_SEARCH_TOO_VAGUE"),
+                new Page.RouteOptions().setTimes(1));
+        search("서울");
         assertThat(page.getByText("Please enter a street and number")).isVisible();
-        search(page, "while it is down");
+        page.route(
+                "**/api/addresses/searches",
+                route -> refuse(route, 503, "ADDRESS_SEARCH_UNAVAILABLE"),
+                new Page.RouteOptions().setTimes(1));
+        search("while it is down");
         assertThat(page.getByText("The address search is unavailable")).isVisible();
-        search(page, "세종대로 110");
+        search("세종대로 110");
         page.getByText("110 Sejong-daero, Jung-gu").click();
 
-        assertThat(field(page, "Apartment, floor (optional)")).isFocused();
-        assertThat(order(page)).contains("postalCode=04524", "세종대로 110", "country=KR");
+        assertThat(field("Apartment, floor (optional)")).isFocused();
+        assertThat(order()).contains("\"postalCode\":\"04524\"", "세종대로 110", "\"country\":\"KR\"");
     }
 
     @Test
-    void no_post_code_is_asked_where_there_is_none(Page page) {
-        checkOut(page);
-        field(page, "Name").fill("Chan");
-        field(page, "Phone").fill("852");
-        field(page, "Postal code").fill("04524");
-        field(page, "Street and town").fill("1 Queen's Road");
+    void no_post_code_is_asked_where_there_is_none() {
+        merchant.changeSettings("delivery", it -> it.putArray("countries").add("KR").add("HK"));
+        checkOutForDelivery();
+        field("Name").fill("Chan");
+        field("Phone").fill("852");
+        field("Postal code").fill("04524");
+        field("Street and town").fill("1 Queen's Road");
 
-        button(page, "Send it to another country").click();
-        field(page, "Country").selectOption("HK");
-        field(page, "Town").fill("Central");
+        button("Send it to another country").click();
+        field("Country").selectOption("HK");
+        field("Town").fill("Central");
 
-        assertThat(field(page, "Postal code")).hasCount(0);
-        assertThat(field(page, "Find your address")).hasCount(0);
-        assertThat(order(page)).contains("country=HK", "town=Central").doesNotContain("04524");
+        assertThat(field("Postal code")).hasCount(0);
+        assertThat(field("Find your address")).hasCount(0);
+        assertThat(order())
+                .contains("\"country\":\"HK\"", "\"town\":\"Central\"")
+                .doesNotContain("04524");
         assertThat(page.getByText("1 Queen's Road, Central, Hong Kong")).isVisible();
     }
 
     @Test
-    void the_price_follows_the_place_and_the_bottles_and_a_place_without_a_zone_is_refused(
-            Page page) {
-        shop.stores.hasZones = true;
+    void the_price_follows_the_place_and_the_bottles_and_a_place_without_a_zone_is_refused() {
+        chargeByZone();
+        giveCoupon(customer, 300_000);
         remember();
-        checkOut(page);
-        assertThat(button(page, "Order for 253,000 won")).isVisible();
+        checkOutForDelivery();
+        assertThat(button("Order for 253,000 won")).isVisible();
 
-        field(page, "Postal code").fill("");
+        field("Postal code").fill("");
         assertThat(page.getByText("The final cost depends on your address")).isVisible();
-        field(page, "Postal code").fill("63122");
-        assertThat(button(page, "Order for 256,000 won")).isVisible();
-        button(page, "One more").click();
+        field("Postal code").fill("63122");
+        assertThat(button("Order for 256,000 won")).isVisible();
+        button("One more").click();
         assertThat(page.getByText("Delivery costs 12,000 won")).isVisible();
 
-        button(page, "Send it to another country").click();
-        field(page, "Country").selectOption("FR");
-        field(page, "Town").fill("Ceyrat");
+        button("Send it to another country").click();
+        field("Country").selectOption("FR");
+        field("Town").fill("Ceyrat");
         assertThat(page.getByText("We do not send wine to this place")).isVisible();
         assertThat(page.locator("form:has(#place) input:invalid"))
                 .hasAttribute("name", "postalCode");
 
-        field(page, "Country").selectOption("KR");
-        button(page, "Order for 462,000 won").click();
+        field("Country").selectOption("KR");
+        button("Order for 462,000 won").click();
         assertThat(page.getByText("1 Home-ro, 63122")).isVisible();
     }
 
     @Test
-    void an_order_without_a_checkout_shows_the_price_of_its_zone_before_it_is_paid(Page page) {
-        shop.stores.hasZones = true;
-        open(page, "/orders/" + FakeShop.UNPAID);
+    void an_order_without_a_checkout_shows_the_price_of_its_zone_before_it_is_paid() {
+        chargeByZone();
+        visit(pageOf(unpaidOrder(customer)));
 
-        field(page, "Delivery or pick-up").selectOption("DELIVERY");
-        search(page, "세종대로 110");
+        field("Delivery or pick-up").selectOption("DELIVERY");
+        search("세종대로 110");
         page.getByText("110 Sejong-daero, Jung-gu").click();
 
-        assertThat(button(page, "Pay 456,000 won")).isVisible();
+        assertThat(button("Pay 453,000 won")).isVisible();
     }
 
     @Test
-    void a_full_box_is_not_offered(Page page) {
-        var full = shop.orders.get("PREPARING");
-        full.put("boxId", "PREPARING");
-        for (int count = 1; count < FakeDeliveries.BOX_ORDERS_MAX; count++) {
-            var added = new HashMap<>(full);
-            added.put("id", "added-" + count);
-            shop.orders.put("added-" + count, added);
+    void a_full_box_is_not_offered() {
+        var first = paid();
+        var wine = addWine(BOX_ORDERS_MAX);
+        for (int count = 2; count < BOX_ORDERS_MAX; count++) {
+            addToBox(customer.order(wine, 1).awaitStatus("NOTPAYED"), first);
         }
-        open(page, "/events/open");
-        button(page, "Order one bottle").click();
-        field(page, "Delivery or pick-up").selectOption("DELIVERY");
+        var last = customer.order(wine, 1).awaitStatus("NOTPAYED");
+        visit(pageOf(last));
+        field("Delivery or pick-up").selectOption("DELIVERY");
+        assertThat(button("Add to order")).isVisible();
 
-        button(page, "Send it in one box with an earlier order").click();
+        addToBox(last, first);
+        open(openRelease(Map.of()));
+        button("Order one bottle").click();
+        field("Delivery or pick-up").selectOption("DELIVERY");
+        button("Send it in one box with an earlier order").click();
 
         assertThat(page.getByText("You have no paid order that is still to be packed."))
                 .isVisible();
-        assertThat(button(page, "Add to order")).hasCount(0);
-
-        shop.orders.remove("added-1");
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
-        field(page, "Delivery or pick-up").selectOption("DELIVERY");
-        assertThat(button(page, "Add to order")).isVisible();
+        assertThat(button("Add to order")).hasCount(0);
     }
 
     @Test
-    void the_customer_changes_the_address_until_the_order_is_packed(Page page) {
-        open(page, "/orders/PREPARING");
+    void the_customer_changes_the_address_until_the_order_is_packed() {
+        var order = paid();
+        // The page does not hear that the order is packed.
+        page.routeWebSocket("**/live", _ -> {});
+        visit(pageOf(order));
         page.getByText("Change the address").click();
-        field(page, "Street and town").fill("3 New-ro");
-        button(page, "Save the address").click();
+        field("Street and town").fill("3 New-ro");
+        button("Save the address").click();
         assertThat(page.getByText("3 New-ro, 30128")).isVisible();
 
-        shop.orders.get("PREPARING").put("packedAt", "2026-01-01T00:00:00Z");
-        button(page, "Save the address").click();
+        merchant.post(order.path() + "/packing", Map.of());
+        field("Street and town").fill("4 Late-ro");
+        button("Save the address").click();
         assertThat(page.getByText("This order has already been packed")).isVisible();
         page.reload();
 
@@ -194,20 +183,30 @@ class DeliveryPagesIT {
     }
 
     @Test
-    void each_parcel_is_tracked_and_wine_is_given_back_before_it_counts_as_delivered(Page page) {
-        open(page, "/orders/SHIPPING");
-        assertThat(link(page, "Track the parcel")).hasCount(2);
-        assertThat(link(page, "Track the parcel").last())
-                .hasAttribute("href", "https://carrier.test/6812");
+    void each_parcel_is_tracked_and_wine_is_given_back_before_it_counts_as_delivered() {
+        var order = paid();
+        var second = newTrackingNumber();
+        merchant.post(
+                order.path() + "/shipment",
+                Map.of(
+                        "carrier",
+                        "CJ",
+                        "trackingNumber",
+                        newTrackingNumber(),
+                        "moreTrackingNumbers",
+                        List.of(second)));
+        visit(pageOf(order));
+        assertThat(link("Track the parcel")).hasCount(2);
+        assertThat(link("Track the parcel").last())
+                .hasAttribute("href", Pattern.compile("^https://.*" + second));
 
-        button(page, "Return this wine").click();
+        button("Return this wine").click();
         assertThat(page.getByText("we will refund 450,000 won")).isVisible();
         page.locator("dialog[open] button.danger").click();
 
         assertThat(page.getByText("You are returning 2 bottles")).isVisible();
 
-        shop.role = "SUPPORT";
-        page.navigate(address + "/console/orders/SHIPPING");
+        openAs("SUPPORT", "/console" + pageOf(order));
         assertThat(page.getByText("announced")).isVisible();
         action(page, "Refund").click();
         page.getByLabel("Bottles of").fill("1");
@@ -215,11 +214,10 @@ class DeliveryPagesIT {
     }
 
     @Test
-    void a_customer_who_cancels_one_bottle_of_two_is_told_first_that_the_coupon_is_lost(Page page) {
-        shop.deliveries.atCouponMinimum.add("PREPARING");
-        open(page, "/orders/PREPARING");
+    void a_customer_who_cancels_one_bottle_of_two_is_told_first_that_the_coupon_is_lost() {
+        visit(pageOf(paidWithCoupon()));
 
-        button(page, "Cancel bottles").click();
+        button("Cancel bottles").click();
 
         assertThat(page.locator("dialog[open]")).containsText("loses its discount of 25,000 won");
         assertThat(page.locator("dialog[open]")).containsText("We will refund 200,000 won");
@@ -231,12 +229,12 @@ class DeliveryPagesIT {
     }
 
     @Test
-    void the_reason_of_a_return_decides_its_quote_and_staff_can_correct_it(Page page) {
-        shop.deliveries.atCouponMinimum.add("SHIPPING");
-        open(page, "/orders/SHIPPING");
+    void the_reason_of_a_return_decides_its_quote_and_staff_can_correct_it() {
+        var order = ship(paidWithCoupon());
+        visit(pageOf(order));
         var dialog = page.locator("dialog[open]");
 
-        button(page, "Return this wine").click();
+        button("Return this wine").click();
         dialog.locator("input[type=number]").fill("1");
         assertThat(dialog).containsText("we will refund 200,000 won");
         dialog.getByLabel("Why are you returning it?").selectOption("DAMAGED");
@@ -245,10 +243,8 @@ class DeliveryPagesIT {
         dialog.locator("button.danger").click();
         assertThat(page.locator("aside div.notice")).containsText("It arrived broken or leaking");
 
-        shop.role = "SUPPORT";
-        shop.console.list("/api/withdrawals").addAll(shop.deliveries.withdrawals);
-        page.navigate(address + "/console/orders/SHIPPING");
-        button(page, "Mark as received").click();
+        openAs("SUPPORT", "/console" + pageOf(order));
+        button("Mark as received").click();
         assertThat(dialog).containsText("The customer gets 225,000 won");
         dialog.getByLabel("Why the wine is refunded").selectOption("CHANGED_MIND");
         assertThat(dialog).containsText("The customer gets 200,000 won");
@@ -256,91 +252,87 @@ class DeliveryPagesIT {
         dialog.locator("button.danger").click();
 
         assertThat(dialog).hasCount(0);
-        assertThat(shop.console.actions.getLast()).contains("/receipt", "reason=CHANGED_MIND");
+        assertThat(merchant.read(order.path() + "/refunds").at("/0/amount").asLong())
+                .isEqualTo(200_000);
     }
 
     @Test
-    void an_order_shows_that_six_bottles_were_bought_and_six_refunded(Page page) {
-        var order = shop.orders.get("CANCELLED");
-        var wine = FakeShop.text(FakeShop.list(order, "lines").getFirst(), "productId");
-        order.put(
-                "bought",
-                List.of(
-                        Map.of(
-                                "productId",
-                                wine,
-                                "name",
-                                "Almaviva",
-                                "unitPrice",
-                                39_000,
-                                "quantity",
-                                6,
-                                "refunded",
-                                6)));
+    void an_order_shows_that_six_bottles_were_bought_and_six_refunded() {
+        var wine = merchant.addWine(6);
+        var order = customer.buy(wine, 6);
+        merchant.post(
+                order.path() + "/refunds",
+                Map.of("lines", List.of(wine.line(6)), "reason", "Broken", "restock", false));
 
-        open(page, "/orders/CANCELLED");
+        visit(pageOf(order.awaitStatus("CANCELLED")));
         assertThat(page.locator("aside .line"))
                 .containsText(Pattern.compile("6 bottles at 39,000.*6 bottles refunded"));
         assertThat(page.locator("aside .total")).hasCount(0);
-        page.navigate(address + "/orders");
+        open("/orders");
         assertThat(page.getByText("6 bottles, 6 bottles refunded")).isVisible();
 
-        shop.role = "SUPPORT";
-        page.navigate(address + "/console/orders/CANCELLED");
+        openAs("SUPPORT", "/console" + pageOf(order));
         assertThat(page.locator("table:has-text('Bought') td"))
-                .hasText(new String[] {"Almaviva", "6", "6", "39,000 won", "–"});
+                .hasText(new String[] {titleOf(wine), "6", "6", "39,000 won", "–"});
     }
 
     @Test
-    void cancelling_an_added_order_first_says_what_the_rest_of_the_box_owes(Page page) {
-        shop.orders.get("PREPARING").put("boxId", FakeShop.UNPAID);
-        open(page, "/orders/PREPARING");
+    void cancelling_an_added_order_first_says_what_the_rest_of_the_box_owes() {
+        merchant.changeSettings("delivery", it -> it.put("cost", 3_000).put("freeFrom", 400_000));
+        var first = customer.order(addWine(1), 1, Map.of("fulfilment", HOME)).pay();
+        var added = unpaidOrder(customer);
+        addToBox(added, first);
+        added.pay();
+        // The added order has made the box free, so the first one gets its delivery back.
+        eventually().until(() -> !merchant.read(first.path() + "/refunds").isEmpty());
+        visit(pageOf(added));
 
-        button(page, "Cancel and get a refund").click();
+        button("Cancel and get a refund").click();
 
         assertThat(page.locator("dialog[open]"))
                 .containsText(Pattern.compile("rest of your box.*costs 3,000.*refund 447,000"));
     }
 
     @Test
-    void a_refunded_order_is_not_on_its_way(Page page) {
-        shop.orders.get("SHIPPING").put("refunded", true);
+    void a_refunded_order_is_not_on_its_way() {
+        var wine = addWine(2);
+        var order = ship(customer.order(wine, 2, Map.of("fulfilment", HOME)).pay());
+        merchant.post(
+                order.path() + "/refunds",
+                Map.of("lines", List.of(wine.line(2)), "reason", "Lost", "restock", false));
+        eventually().until(() -> order.read().has("refunded"));
 
-        open(page, "/orders/SHIPPING");
-        assertThat(heading(page, "This order has been refunded")).isVisible();
+        visit(pageOf(order));
+        assertThat(heading("This order has been refunded")).isVisible();
         assertThat(page.locator("main"))
                 .not()
                 .containsText(Pattern.compile("on its way|to your door"));
-        page.navigate(address + "/orders");
-        assertThat(page.getByText("Refunded")).isVisible();
+        open("/orders");
+        assertThat(page.locator(".badge").getByText("Refunded")).isVisible();
         assertThat(page.getByText("On its way")).hasCount(0);
 
-        shop.role = "SUPPORT";
-        page.navigate(address + "/console/orders/SHIPPING");
+        openAs("SUPPORT", "/console" + pageOf(order));
         assertThat(page.locator("h1")).containsText("refunded");
     }
 
     @Test
-    void a_refund_changes_nothing_that_the_timeline_has_told(Page page) {
-        var order = shop.orders.get("PREPARING");
-        shop.timelines
-                .get("PREPARING")
-                .add(
-                        Map.of(
-                                "at",
-                                "2026-01-01T00:00:00Z",
-                                "step",
-                                "PAYMENT",
-                                "outcome",
-                                "ENDED",
-                                "detail",
-                                "",
-                                "amount",
-                                10_000));
-        order.putAll(Map.of("discount", 60_000L, "total", 440_000L));
-        shop.change(order, "CANCELLED", "OPERATOR");
+    void a_refund_changes_nothing_that_the_timeline_has_told() {
+        var order = paidWithCoupon();
+        merchant.post(
+                order.path() + "/refunds",
+                Map.of("amount", 10_000, "reason", "A torn label", "restock", false));
+        eventually()
+                .until(() ->
+                        merchant.read(order.path() + "/refunds")
+                                .findValuesAsString("status")
+                                .contains("REFUNDED"));
+        merchant.post(
+                order.path() + "/cancellation", Map.of("message", "Corked.", "reason", "Corked"));
+        eventually()
+                .until(() ->
+                        merchant.read(order.path() + "/timeline").toString().contains("440000"));
 
-        open(page, "/orders/PREPARING");
+        visit(pageOf(order));
 
         assertThat(page.locator(".timeline"))
                 .containsText(
@@ -349,140 +341,205 @@ class DeliveryPagesIT {
     }
 
     @Test
-    void an_order_is_repeated_as_far_as_its_wine_is_in_stock(Page page) {
-        shop.wines.get(FakeShop.ALMAVIVA).put("available", 1);
-        open(page, "/orders/DELIVERED");
-        button(page, "Order again").click();
+    void an_order_is_repeated_as_far_as_its_wine_is_in_stock() {
+        var wine = addWine(3);
+        var order = ship(customer.order(wine, 2, Map.of("fulfilment", HOME)).pay());
+        merchant.post(order.path() + "/delivery", Map.of());
+        visit(pageOf(order));
+        button("Order again").click();
         assertThat(
                         page.getByText(
-                                Pattern.compile(
-                                        "Sold out, or not available in the same quantity: Viña Almaviva 20")))
+                                "Sold out, or not available in the same quantity: "
+                                        + titleOf(wine)))
                 .isVisible();
-        link(page, "The available wines are in your basket").click();
-        assertThat(button(page, "Order for 250,000 won")).isVisible();
+        link("The available wines are in your basket").click();
+        assertThat(button("Order for 250,000 won")).isVisible();
 
-        shop.wines.get(FakeShop.ALMAVIVA).put("available", 9);
-        // The gateway shares a wine between pages for a second.
-        var stock = "async (id) => (await (await fetch(`/api/products/${id}`)).json()).available";
-        page.waitForCondition(() -> page.evaluate(stock, FakeShop.ALMAVIVA).equals(9));
-        page.navigate(address + "/orders");
-        button(page, "Order again").click();
+        merchant.receive(wine, 8);
+        open("/orders");
+        button("Order again").click();
 
-        assertThat(button(page, "Order for 500,000 won")).isVisible();
+        assertThat(button("Order for 500,000 won")).isVisible();
     }
 
     @Test
-    void the_cellar_packs_an_order_and_ships_it_in_two_parcels(Page page) {
-        shop.role = "CELLAR";
-        open(page, "/console/packing");
+    void the_cellar_packs_an_order_and_ships_it_in_two_parcels() {
+        var order = paid();
+        var first = newTrackingNumber();
+        var second = newTrackingNumber();
+        openAs("CELLAR", "/console/packing?q=" + order.id());
         assertThat(page.getByText("Note to the courier: Ring twice")).isVisible();
-        button(page, "Mark as packed").click();
+        button("Mark as packed").click();
         assertThat(page.locator("td .badge:text-is('packed')")).isVisible();
 
-        page.getByLabel("Tracking number").fill("7001");
-        button(page, "Another parcel").click();
+        page.getByLabel("Tracking number").fill(first);
+        button("Another parcel").click();
         assertThat(page.getByLabel("Tracking number 2")).isFocused();
-        page.keyboard().type("7002");
+        page.keyboard().type(second);
         page.getByLabel("Carrier").fill("CJ");
-        button(page, "Ship 1 order").click();
-        assertThat(page.getByText("CJ 7001, 7002")).isVisible();
+        button("Ship 1 order").click();
+        assertThat(page.getByText("CJ " + first + ", " + second)).isVisible();
 
-        page.navigate(address + "/console/orders/PREPARING");
+        open("/console" + pageOf(order));
         action(page, "Add a parcel, or correct a number").click();
-        assertThat(field(page, "Numbers of additional parcels")).hasValue("7002");
-        field(page, "Numbers of additional parcels").fill("7002\n7003\n");
-        button(page, "Save and email the customer").click();
-        assertThat(link(page, "Track the parcel")).hasCount(3);
-        assertThat(shop.refused).isEmpty();
+        assertThat(field("Numbers of additional parcels")).hasValue(second);
+        field("Numbers of additional parcels").fill(second + "\n" + newTrackingNumber() + "\n");
+        button("Save and email the customer").click();
+        assertThat(link("Track the parcel")).hasCount(3);
     }
 
     @Test
-    void an_order_that_was_cancelled_meanwhile_is_named_and_the_others_are_shipped(Page page) {
-        shop.role = "CELLAR";
-        var another = new ConcurrentHashMap<>(shop.orders.get("PREPARING"));
-        another.put("id", "ANOTHER");
-        shop.orders.put("ANOTHER", another);
-        open(page, "/console/packing");
-        page.getByLabel("Tracking number").first().fill("7001");
-        page.getByLabel("Tracking number").last().fill("7002");
+    void an_order_that_was_cancelled_meanwhile_is_named_and_the_others_are_shipped() {
+        var cancelled = paid();
+        paid();
+        var number = newTrackingNumber();
+        openAs("CELLAR", "/console/packing?q=" + idOf(customer));
+        page.getByLabel("Tracking number").first().fill(newTrackingNumber());
+        page.getByLabel("Tracking number").last().fill(number);
         page.getByLabel("Carrier").fill("CJ");
-        var first = page.locator("tbody a").first().getAttribute("href");
-        shop.orders.get(first.replace("/console/orders/", "")).put("status", "CANCELLED");
+        cancelled.cancel();
+        cancelled.awaitStatus("CANCELLED");
 
-        button(page, "Ship 2 orders").click();
+        button("Ship 2 orders").click();
 
         assertThat(page.getByText("1 order shipped")).isVisible();
-        assertThat(page.getByText("CJ 7002")).isVisible();
-        assertThat(page.locator(".row:has(> [role=alert]) > a")).hasAttribute("href", first);
+        assertThat(page.getByText("CJ " + number)).isVisible();
+        assertThat(page.locator(".row:has(> [role=alert]) > a"))
+                .hasAttribute("href", "/console" + pageOf(cancelled));
         assertThat(page.getByText("This order was cancelled. Do not send it")).isVisible();
     }
 
     @Test
-    void staff_unpack_an_order_to_change_its_address(Page page) {
-        shop.role = "CELLAR";
-        open(page, "/console/packing");
-        button(page, "Mark all as packed").click();
+    void staff_unpack_an_order_to_change_its_address() {
+        var order = paid();
+        openAs("CELLAR", "/console/packing?q=" + order.id());
+        button("Mark all as packed").click();
         page.locator("dialog[open] button.danger").click();
         assertThat(page.locator("dialog[open]")).hasCount(0);
-        assertThat(shop.orders.get("PREPARING")).containsKey("packedAt");
+        assertThat(order.read().has("packedAt")).isTrue();
 
-        page.navigate(address + "/console/orders/PREPARING");
+        open("/console" + pageOf(order));
         action(page, "Unpack").click();
-        button(page, "Mark as not packed").click();
+        button("Mark as not packed").click();
         action(page, "Change the address").click();
-        field(page, "Street and town").fill("3 New-ro");
-        button(page, "Save the address").click();
+        field("Street and town").fill("3 New-ro");
+        button("Save the address").click();
 
         assertThat(page.getByText("3 New-ro, 30128")).isVisible();
         assertThat(page.getByText("address changed")).isVisible();
-        assertThat(shop.refused).isEmpty();
     }
 
     @Test
-    void the_pages_are_accessible_and_fit_a_phone(Page page) {
-        shop.role = "CELLAR";
-        remember();
-        StorefrontIT.logInWithForm(page, address);
-        var paths =
-                List.of(
-                        "/orders/PREPARING",
-                        "/orders/SHIPPING",
-                        "/console/packing",
-                        "/console/orders/SHIPPING");
+    void the_pages_are_accessible_and_fit_a_phone() {
+        var preparing = paid();
+        var shipping = ship(paid());
+        logInWithForm(customer.login());
+        var own = List.of(pageOf(preparing), pageOf(shipping));
+        assertThat(Accessibility.faults(page, address, own, "ko", ColorScheme.LIGHT)).isEmpty();
 
-        assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
+        logIn(newStaff("CELLAR"));
+        var console =
+                List.of("/console/packing?q=" + idOf(customer), "/console" + pageOf(shipping));
+        assertThat(Accessibility.faults(page, address, console, "ko", ColorScheme.LIGHT)).isEmpty();
     }
 
+    private static Map<String, ?> delivery(String recipient, String street) {
+        var address =
+                Map.of(
+                        "recipient",
+                        recipient,
+                        "phone",
+                        "010-1234-5678",
+                        "postalCode",
+                        "30128",
+                        "line1",
+                        street);
+        return Map.of("type", "DELIVERY", "address", address);
+    }
+
+    /// Gives the customer two earlier addresses. The last one is [#HOME].
     private void remember() {
-        shop.deliveries.earlier.add(Map.of("id", "a1", "address", HOME, "note", "Ring twice"));
-        shop.deliveries.earlier.add(Map.of("id", "a2", "address", OFFICE));
+        unpaidOrder(customer, Map.of("fulfilment", delivery("Lee Jun", "2 Office-ro")));
+        unpaidOrder(customer, Map.of("fulfilment", HOME));
     }
 
-    private void open(Page page, String path) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + path);
+    /// Returns a paid order of two bottles for 450,000 won, which is to be sent.
+    private Order paid() {
+        return unpaidOrder(customer, Map.of("fulfilment", HOME)).pay();
     }
 
-    private void checkOut(Page page) {
-        open(page, "/products/" + FakeShop.ALMAVIVA);
-        StorefrontIT.checkOut(page);
+    /// Like [#paid], with a coupon for 50,000 won whose minimum one bottle would not reach.
+    private Order paidWithCoupon() {
+        var coupon = giveCoupon(customer, 300_000);
+        return customer.order(addWine(2), 2, Map.of("fulfilment", HOME, "couponCode", coupon))
+                .pay();
+    }
+
+    /// Delivery within Korea costs 3,000 won. To Jeju, one bottle costs 6,000 and more cost 12,000.
+    /// Abroad, the shop delivers only to Paris.
+
+    private void chargeByZone() {
+        var jeju =
+                Map.of(
+                        "name",
+                        "Jeju",
+                        "countries",
+                        List.of("KR"),
+                        "postalCodes",
+                        List.of("63"),
+                        "prices",
+                        List.of(Map.of("upTo", 1, "cost", 6_000), Map.of("cost", 12_000)));
+        var mainland =
+                Map.of(
+                        "name",
+                        "Mainland",
+                        "countries",
+                        List.of("KR"),
+                        "postalCodes",
+                        List.of(),
+                        "prices",
+                        List.of(Map.of("cost", 3_000)));
+        var paris =
+                Map.of(
+                        "name",
+                        "Paris",
+                        "countries",
+                        List.of("FR"),
+                        "postalCodes",
+                        List.of("75"),
+                        "prices",
+                        List.of(Map.of("cost", 50_000)));
+        merchant.changeSettings(
+                "delivery", it -> it.set("zones", json(List.of(jeju, mainland, paris))));
+    }
+
+    private void addToBox(Order added, Order first) {
+        customer.login().put(added.path() + "/box", Map.of("orderId", first.id())).expect(200);
+    }
+
+    private void visit(String path) {
+        logIn(customer.login());
+        open(path);
+    }
+
+    private void checkOutForDelivery() {
+        visit(pageOf(addWine(7)));
+        checkOut();
         page.getByLabel("Delivery or pick-up").selectOption("DELIVERY");
     }
 
     /// @return the fulfilment that the shop has got
-    private String order(Page page) {
-        button(page, "Order for 250,000 won").click();
-        page.waitForURL(Pattern.compile("/orders/"));
-        var id = page.url().substring(page.url().lastIndexOf('/') + 1);
-        return shop.orders.get(id).get("fulfilment").toString();
+    private String order() {
+        button("Order for 250,000 won").click();
+        return shownOrder(customer).read().get("fulfilment").toString();
     }
 
-    private static void search(Page page, String words) {
-        field(page, "Find your address").fill(words);
-        field(page, "Find your address").press("Enter");
+    private void search(String words) {
+        field("Find your address").fill(words);
+        field("Find your address").press("Enter");
     }
 
-    private static Locator field(Page page, String label) {
+    private Locator field(String label) {
         return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
     }
 }

@@ -1,232 +1,267 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import com.winemall.contracts.WayToPay;
-import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.OfferedWay;
-import com.winemall.settings.WaysToPay;
-
-import org.junit.jupiter.api.AutoClose;
+import com.winemall.shop.Order;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Paying at pick-up and by transfer, as customers and staff see it.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class DirectPaymentPagesIT {
-
-    private static final String ORDER = "/orders/" + FakeShop.UNPAID;
-
-    private final FakeShop shop;
-    private final String address;
-    @AutoClose private final GatewaySettings settings;
-
-    DirectPaymentPagesIT(FakeShop shop, CurrentSettings settings, @LocalServerPort int port) {
-        this.shop = shop;
-        this.settings = new GatewaySettings(settings);
-        this.address = "http://localhost:" + port;
-    }
+class DirectPaymentPagesIT extends ShoppingTest {
 
     @BeforeEach
     void open_a_shop_without_a_provider() {
-        shop.open();
-        offer(WayToPay.AT_PICKUP, WayToPay.TRANSFER);
+
+        offer("AT_PICKUP", "TRANSFER");
     }
 
     @Test
-    void a_winner_chooses_to_pay_at_pickup_and_sees_the_code_the_store_and_the_deadline(Page page) {
-        visit(page, "CUSTOMER", "/events/open");
-        button(page, "Order one bottle").click();
+    void a_winner_chooses_to_pay_at_pickup_and_sees_the_code_the_store_and_the_deadline() {
+        var customer = logIn();
+        var release = openRelease(Map.of());
+        open(release);
+        button("Order one bottle").click();
         page.getByLabel("Delivery or pick-up").selectOption("DELIVERY");
         assertThat(page.getByLabel("In the store")).isDisabled();
         assertThat(page.getByLabel("Online, now")).hasCount(0);
 
-        page.getByLabel("Delivery or pick-up").selectOption("s1");
+        page.getByLabel("Delivery or pick-up").selectOption(STORE);
         page.getByLabel("old enough to buy alcohol").check();
         page.getByText("won at pick-up").click();
 
-        assertThat(page.getByText("654321")).isVisible();
+        assertThat(page.locator(".status-panel dd").first()).isVisible();
+        var order = customer.orderOf(customer.entryIn(release));
+        var deadline =
+                DateTimeFormatter.ofPattern("EEEE d MMMM HH:mm", Locale.UK)
+                        .format(order.paymentDueAt().atZone(ZoneId.of("Asia/Seoul")));
+        assertThat(page.getByText(order.read().get("pickupCode").asString())).isVisible();
         assertThat(page.locator(".status-panel dd"))
-                .containsText(new String[] {"Friday 4 December 14:00", "110 Sejong-daero"});
+                .containsText(new String[] {deadline, "110 Sejong-daero"});
     }
 
     @Test
-    void a_customer_gets_the_account_for_a_transfer_and_can_still_pay_online(Page page) {
-        offer(WayToPay.values());
-        visit(page, "CUSTOMER", ORDER);
+    void a_customer_gets_the_account_for_a_transfer_and_can_still_pay_online() {
+        offer("PROVIDER", "AT_PICKUP", "TRANSFER");
+        var order = unpaidOrder(logIn());
+        open(order);
 
         page.getByLabel("By bank transfer").check();
         page.getByLabel("old enough to buy alcohol").check();
-        button(page, "Pay 450,000 won by transfer").click();
+        button("Pay 450,000 won by transfer").click();
 
         assertThat(page.locator(".status-panel dd"))
                 .containsText(
                         new String[] {
-                            "450,000 won", "Hana Bank", "123-456789-01", "WineMall Ltd", "7F50 D1A6"
+                            "450,000 won",
+                            "Hana Bank",
+                            "123-456789-01",
+                            "WineMall Ltd",
+                            numberOf(order)
                         });
         page.getByText("Pay another way").click();
-        assertThat(button(page, "Pay 450,000 won")).isVisible();
+        assertThat(button("Pay 450,000 won")).isVisible();
     }
 
     @Test
-    void staff_take_the_money_and_hand_over_in_one_step_that_counts_once_if_it_is_repeated(
-            Page page) {
+    void staff_take_the_money_and_hand_over_in_one_step_that_counts_once_if_it_is_repeated() {
         var order = unpaid("AT_PICKUP");
-        shop.directPayments.unconfirmed.set(1);
-        visit(page, "CELLAR", "/console/pickup");
+        // The shop records the money, and cannot confirm the bottles in time.
+        page.route(
+                "**/collection",
+                route -> {
+                    var payment =
+                            (ObjectNode)
+                                    JsonMapper.shared()
+                                            .readTree(route.request().postData())
+                                            .get("payment");
+                    merchant.login()
+                            .post(order.path() + "/money-entries", payment.put("kind", "RECEIVED"))
+                            .expect(200);
+                    refuse(route, 503, "SERVICE_UNAVAILABLE");
+                },
+                new Page.RouteOptions().setTimes(1));
 
-        page.getByLabel("The customer's code").fill("654321");
-        button(page, "Find").click();
-        assertThat(page.getByText("Take 450,000 won from the customer.")).isVisible();
-        page.getByLabel("Cash").check();
-        page.getByLabel("I have checked the ID").check();
-        button(page, "Record the payment and hand over").click();
+        takeCashAndHandOver(order);
 
-        assertThat(page.getByText("Handed over.")).isVisible();
-        assertThat(order).containsEntry("status", "COLLECTED");
-        assertThat(FakeDirectPayments.entriesOf(order))
-                .extracting(it -> it.get("means") + " " + it.get("amount"))
-                .containsExactly("CASH 450000");
-        assertThat(shop.refused).isEmpty();
+        assertHandedOverAndPaidOnce(order);
     }
 
     @Test
-    void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_given_back(Page page) {
-        unpaid("TRANSFER");
-        visit(page, "SUPPORT", "/console");
-        link(page, "1 transfer to look for").click();
+    void staff_are_told_to_hand_over_even_if_the_answer_to_the_payment_is_lost() {
+        var order = unpaid("AT_PICKUP");
+        loseNextAnswer("**/collection");
 
-        confirm(enter(page, "400000"), "50,000 won too little");
+        takeCashAndHandOver(order);
+
+        assertHandedOverAndPaidOnce(order);
+    }
+
+    @Test
+    void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_given_back() {
+        var order = unpaid("TRANSFER");
+        openAs("SUPPORT", "/console");
+        followTask("transfers? to look for");
+
+        confirm(enterInList(order, "400000"), "50,000 won too little");
         assertThat(page.getByText("still has 50,000 won to pay")).isVisible();
-        confirm(enter(page, "60000"), "10,000 won too much");
+        confirm(enterInList(order, "60000"), "10,000 won too much");
         Console.menu(page, "Today").click();
-        link(page, "1 order with money to give back").click();
-        var form = Console.openAction(page, "Record money given back");
+        followTask("orders? with money to give back");
+        var form = openAction(order, "Record money given back");
         form.getByLabel("Bank transfer").check();
         submit(form);
 
-        assertThat(Console.action(page, "Record money given back")).hasCount(0);
-        assertThat(shop.refused).isEmpty();
+        assertThat(row(numberOf(order)).getByText("Record money given back")).hasCount(0);
     }
 
     @Test
-    void money_for_an_order_that_lapses_while_the_form_is_open_is_owed_to_the_customer(Page page) {
+    void money_for_an_order_that_lapses_while_the_form_is_open_is_owed_to_the_customer() {
         var order = unpaid("TRANSFER");
-        visit(page, "SUPPORT", "/console/transfers");
-        var form = enter(page, "450000");
+        merchant.afterTest(() -> record(order, "GIVEN_BACK", 450_000));
+        openAsAdministrator("/console/transfers");
+        var form = enterInList(order, "450000");
 
-        shop.directPayments.balance(shop.change(order, "TIMEOUT", "PAYMENT_TIMEOUT"));
+        shop.advanceClockTo(order.paymentDueAt());
+        order.awaitStatus("TIMEOUT");
+        renewToken(merchant.login());
         form.getByText("Record it").click();
         confirm(form, "This order has ended");
 
-        page.navigate(address + ORDER);
+        logIn(order.customer().login());
+        open(order);
         assertThat(page.getByText("We owe you 450,000 won.")).isVisible();
     }
 
     @Test
-    void staff_are_warned_of_a_second_payment_and_a_withdrawn_entry_holds_the_order(Page page) {
-        unpaid("TRANSFER");
-        visit(page, "CELLAR", "/console" + ORDER);
-        submit(enter(page, "450000"));
-        assertThat(enter(page, "450000")).containsText("This order is already paid.");
+    void staff_are_warned_of_a_second_payment_and_a_withdrawn_entry_holds_the_order() {
+        var order = unpaid("TRANSFER");
+        openAs("CELLAR", "/console" + pageOf(order));
+        submit(enter("450000"));
+        assertThat(enter("450000")).containsText("This order is already paid.");
         page.keyboard().press("Escape");
 
         submit(Console.openAction(page, "Correct a mistake"));
 
-        assertThat(page.getByText("Withdrawn by Lee Jun")).isVisible();
+        assertThat(page.getByText("Withdrawn by Customer 1")).isVisible();
         assertThat(page.getByText("Not fully paid: do not send or hand over")).isVisible();
         assertThat(Console.mainAction(page)).hasText("Record a payment");
     }
 
     @Test
-    void a_refund_is_a_task_until_staff_record_it(Page page) {
-        shop.console
-                .list("/api/payments/refunds")
-                .add(
-                        new ConcurrentHashMap<>(
-                                Map.of(
-                                        "id",
-                                        FakeShop.UNPAID,
-                                        "orderId",
-                                        FakeShop.UNPAID,
-                                        "amount",
-                                        450_000,
-                                        "state",
-                                        "DUE",
-                                        "attempt",
-                                        0,
-                                        "since",
-                                        Instant.now().toString(),
-                                        "requestedAt",
-                                        Instant.now().toString())));
-        visit(page, "SUPPORT", "/console");
+    void a_refund_is_a_task_until_staff_record_it() {
+        var order = unpaid("TRANSFER");
+        record(order, "RECEIVED", 450_000);
+        order.awaitStatus("PREPARING").cancel();
+        eventually()
+                .until(() ->
+                        merchant.read(order.path() + "/refunds?all=true")
+                                .findValuesAsString("state")
+                                .contains("DUE"));
+        openAs("SUPPORT", "/console");
 
-        link(page, "1 refund to pay out").click();
-        var form = Console.openAction(page, "Record the refund");
+        followTask("refunds? to pay out");
+        var form = openAction(order, "Record the refund");
         form.getByLabel("How it was paid").fill("In cash");
         submit(form);
 
-        assertThat(shop.console.actions)
-                .singleElement()
-                .asString()
-                .endsWith("/settlement {settlement=In cash}");
+        assertThat(
+                        merchant.read(order.path() + "/refunds?all=true")
+                                .findValuesAsString("settlement"))
+                .containsExactly("In cash");
     }
 
     @Test
-    void the_instructions_and_the_forms_are_accessible(Page page) {
-        shop.directPayments.record(
-                unpaid("TRANSFER"),
-                Map.of("id", FakeShop.UNPAID, "means", "TRANSFER", "amount", 1_000));
-        shop.role = "SUPPORT";
-        StorefrontIT.logInWithForm(page, address);
-        var paths = List.of(ORDER, "/console" + ORDER, "/console/transfers");
+    void the_instructions_and_the_forms_are_accessible() {
+        var order = unpaid("TRANSFER");
+        record(order, "RECEIVED", 1_000);
+        merchant.afterTest(() -> record(order, "RECEIVED", 449_000));
+        logInWithForm(order.customer().login());
+        assertThat(
+                        Accessibility.faults(
+                                page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
+                .isEmpty();
 
+        logIn(newStaff("SUPPORT"));
+        var paths = List.of("/console" + pageOf(order), "/console/transfers");
         assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
     }
 
-    private void offer(WayToPay... ways) {
-        shop.directPayments.offered = List.of(ways);
-        settings.set(
-                new WaysToPay(
-                        Stream.of(ways).map(OfferedWay::toAll).toList(),
-                        Duration.ofDays(3),
-                        Duration.ofDays(3),
-                        FakeDirectPayments.ACCOUNT));
+    private void offer(String... ways) {
+        merchant.changeSettings(
+                "waysToPay",
+                section -> {
+                    var offered = section.putArray("offered");
+                    Stream.of(ways).forEach(way -> offered.addObject().put("way", way));
+                    section.putObject("account")
+                            .put("bank", "Hana Bank")
+                            .put("number", "123-456789-01")
+                            .put("holder", "WineMall Ltd");
+                });
     }
 
-    private Map<String, Object> unpaid(String way) {
-        var order = shop.orders.get(FakeShop.UNPAID);
-        order.put("customerId", "kim");
-        return shop.directPayments.choose(
-                order, Map.of("way", way, "fulfilment", Map.of("type", "PICKUP", "storeId", "s1")));
+    /// Returns an order for 450,000 won whose customer has chosen this way to pay.
+    private Order unpaid(String way) {
+        var order = unpaidOrder(shop.newShopper());
+        order.customer()
+                .login()
+                .put(order.path() + "/way-to-pay", Map.of("way", way, "fulfilment", PICKUP))
+                .expect(200);
+        return order;
     }
 
-    private void visit(Page page, String role, String path) {
-        shop.role = role;
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + path);
+    private void record(Order order, String kind, long amount) {
+        merchant.post(
+                order.path() + "/money-entries",
+                Map.of(
+                        "id",
+                        UUID.randomUUID(),
+                        "kind",
+                        kind,
+                        "means",
+                        "TRANSFER",
+                        "amount",
+                        amount,
+                        "acceptDifference",
+                        true));
     }
 
-    private static Locator enter(Page page, String amount) {
+    /// Follows a task of the console's first page, which also counts the orders of other tests.
+    private void followTask(String words) {
+        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(Pattern.compile(words)))
+                .click();
+    }
+
+    /// Opens the dialog of an action in the row of an order, and returns its form.
+    private Locator openAction(Order order, String title) {
+        var button = row(numberOf(order)).locator(".action > button").getByText(title);
+        button.click();
+        return button.locator("xpath=../dialog/form");
+    }
+
+    private Locator enterInList(Order order, String amount) {
+        var form = openAction(order, "Record a payment");
+        form.getByLabel("Amount received").fill(amount);
+        return form;
+    }
+
+    private Locator enter(String amount) {
         var form = Console.openAction(page, "Record a payment");
         form.getByLabel("Amount received").fill(amount);
         return form;
@@ -241,5 +276,23 @@ class DirectPaymentPagesIT {
     private static void submit(Locator form) {
         form.locator("button").click();
         assertThat(form).isHidden();
+    }
+
+    private void takeCashAndHandOver(Order order) {
+        openAs("CELLAR", "/console/pickup");
+        page.getByLabel("The customer's code").fill(order.read().get("pickupCode").asString());
+        button("Find").click();
+        assertThat(page.getByText("Take 450,000 won from the customer.")).isVisible();
+        page.getByLabel("Cash").check();
+        page.getByLabel("I have checked the ID").check();
+        button("Record the payment and hand over").click();
+    }
+
+    private void assertHandedOverAndPaidOnce(Order order) {
+        assertThat(page.getByText("Handed over.")).isVisible();
+        assertThat(order.status()).isEqualTo("COLLECTED");
+        assertThat(merchant.read(order.path()).at("/directPayment/entries").values())
+                .extracting(it -> it.get("means").asString() + " " + it.get("amount"))
+                .containsExactly("CASH 450000");
     }
 }

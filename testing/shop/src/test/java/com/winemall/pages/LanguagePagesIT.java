@@ -1,53 +1,27 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import com.microsoft.playwright.Page;
-import com.winemall.contracts.Language;
-import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.ShopLanguages;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The pages of a shop whose merchant has chosen its languages. The browser's language is English.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class LanguagePagesIT {
+class LanguagePagesIT extends ShoppingTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final Language FRENCH = Language.of("fr");
-
-    private final FakeShop shop;
-    private final String address;
-    @AutoClose private final GatewaySettings settings;
-
-    LanguagePagesIT(FakeShop shop, CurrentSettings settings, @LocalServerPort int port) {
-        this.shop = shop;
-        this.settings = new GatewaySettings(settings);
-        this.address = "http://localhost:" + port;
-    }
 
     @BeforeEach
     void offer_french_and_english() {
-        shop.open();
-        settings.set(new ShopLanguages(List.of(FRENCH, Language.ENGLISH)));
+        offer("fr", "en");
     }
 
     @ParameterizedTest
@@ -78,32 +52,36 @@ class LanguagePagesIT {
     }
 
     @Test
-    void the_header_offers_only_the_shops_other_languages(Page page) {
-        page.navigate(address + "/?lang=fr");
+    void the_header_offers_only_the_shops_other_languages() {
+        open("/?lang=fr");
         assertThat(page.locator(".header")).containsText("Se connecter");
         page.locator(".header [lang]").click();
         assertThat(page.locator(".header [lang]")).hasText("Français");
 
-        settings.set(new ShopLanguages(List.of(FRENCH)));
-        page.navigate(address);
+        offer("fr");
+        open("/");
 
         assertThat(page.locator(".header")).containsText("Se connecter");
         assertThat(page.locator(".header [lang], [hreflang]")).hasCount(0);
     }
 
     @Test
-    void the_merchant_chooses_the_languages_and_gets_fields_only_for_them(Page page) {
-        shop.role = "ADMIN";
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/settings");
+    void the_merchant_chooses_the_languages_and_gets_fields_only_for_them() {
+        openAsAdministrator("/console/settings");
         assertThat(page.locator("[name^='intro.']")).hasCount(2);
 
         page.getByLabel("Also offer English").uncheck();
-        settings.set(new ShopLanguages(List.of(FRENCH)));
+
         page.locator("form:has([name=main]) button").click();
 
         assertThat(page.locator("[name^='intro.']")).hasCount(1);
         assertThat(page.getByLabel("Welcome on the first page (French)")).isVisible();
-        assertThat(shop.settings.get("languages").toString()).isEqualTo("{\"offered\":[\"fr\"]}");
+        assertThat(merchant.read("/api/settings").at("/settings/languages").toString())
+                .isEqualTo("{\"offered\":[\"fr\"]}");
+    }
+
+    private void offer(String... languages) {
+        merchant.changeSettings("languages", it -> it.set("offered", json(languages)));
+        shop.caches().refreshGateway();
     }
 }

@@ -1,86 +1,103 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
-import com.microsoft.playwright.options.ColorScheme;
-import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Look;
-import com.winemall.settings.Opening;
-
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.core.io.ClassPathResource;
-
-import tools.jackson.databind.json.JsonMapper;
-
+import static org.assertj.core.api.Assertions.assertThat;
+import com.winemall.shop.FailingWine;
+import com.winemall.shop.Merchant;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.util.List;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.ClassPathResource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A shop with its own name, logo, first page, and a colour that is too light to read on paper.
-@FakeShopTest
+@ShopTest
 class LookIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final Look LOOK =
-            new Look(
-                    "Léon & Fils",
-                    "logo.png",
-                    "#ffd700",
-                    LocalizedText.of(
-                            "Small growers from Burgundy.\nSince 1921.", "부르고뉴의 작은 도멘을 소개합니다."),
-                    "cellar.png");
 
-    private final FakeShop shop;
+    private final Shop shop;
+    private final Merchant merchant;
     private final String address;
-    @AutoClose private final GatewaySettings settings;
+    private JsonNode look;
 
-    LookIT(FakeShop shop, CurrentSettings settings, @LocalServerPort int port) {
+    LookIT(Shop shop) {
         this.shop = shop;
-        this.settings = new GatewaySettings(settings);
-        this.address = "http://localhost:" + port;
+        this.merchant = shop.merchant();
+        this.address = shop.url().toString();
     }
 
     @BeforeEach
-    void choose_the_look() {
-        shop.open();
-        settings.set(LOOK);
+    void choose_the_look() throws Exception {
+        look = chooseLook(shop);
+    }
+
+    /// Returns the shop as its pages know it, with the paths of its `logo` and its `picture`.
+    static JsonNode chooseLook(Shop shop) throws Exception {
+        shop.merchant().changeSettings("merchant", seller -> seller.put("name", "Léon SARL"));
+        var logo = upload(shop, 64);
+        var picture = upload(shop, 640);
+        shop.merchant()
+                .changeSettings(
+                        "look",
+                        look -> {
+                            look.put("name", "Léon & Fils")
+                                    .put("accent", "#ffd700")
+                                    .put("logo", logo)
+                                    .put("picture", picture);
+                            look.putObject("intro")
+                                    .put("en", "Small growers from Burgundy.\nSince 1921.")
+                                    .put("ko", "부르고뉴의 작은 도멘을 소개합니다.");
+                        });
+        shop.caches().refreshGateway();
+        return shop.merchant().read("/api/shop");
+    }
+
+    /// Uploads a black picture, and returns its name.
+    private static String upload(Shop shop, int width) throws Exception {
+        var png = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(width, width / 2, BufferedImage.TYPE_INT_RGB), "png", png);
+        var request =
+                HttpRequest.newBuilder(shop.url().resolve("/api/settings/pictures"))
+                        .header("Authorization", "Bearer " + shop.merchant().login().token())
+                        .header("Content-Type", "image/png")
+                        .POST(BodyPublishers.ofByteArray(png.toByteArray()));
+        var answer = HTTP.send(request.build(), BodyHandlers.ofString());
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return JsonMapper.shared().readTree(answer.body()).get("name").asString();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "/",
-                "/products/" + FakeShop.ALMAVIVA,
-                "/products/" + FakeShop.FAILING,
+                "/products/{id}",
+                "/products/" + FailingWine.ID,
                 "/orders",
                 "/pay/1",
                 "/console",
                 "/no/such/page"
             })
     void a_document_has_the_shops_name_and_icon(String path) throws Exception {
-        assertThat(get(path))
+        assertThat(get(path.replace("{id}", anyWine())))
                 .contains(
                         "Léon &amp; Fils</title>",
-                        "<link rel=\"icon\" href=\"/api/shop/pictures/logo.png\" />")
+                        "<link rel=\"icon\" href=\"" + look.get("logo").asString() + "\" />")
                 .doesNotContain("WineMall");
     }
 
@@ -90,14 +107,18 @@ class LookIT {
                 .contains(
                         "\"og:site_name\" content=\"Léon &amp; Fils\"",
                         "\"og:description\" content=\"부르고뉴의 작은 도멘을 소개합니다.\"",
-                        "\"og:image\" content=\"" + address + "/api/shop/pictures/cellar.png\"");
+                        "\"og:image\" content=\""
+                                + address
+                                + look.get("picture").asString()
+                                + "\"");
     }
 
     @Test
     void before_the_opening_links_and_the_sitemap_reveal_no_wine() throws Exception {
-        settings.set(new Opening(false));
+        var wine = anyWine();
+        merchant.changeAccess("opening", opening -> opening.put("open", false));
 
-        assertThat(get("/products/" + FakeShop.ALMAVIVA)).contains("noindex").doesNotContain("og:");
+        assertThat(get("/products/" + wine)).contains("noindex").doesNotContain("og:");
         assertThat(get("/sitemap.xml")).contains("/terms").doesNotContain("/products/");
     }
 
@@ -117,34 +138,6 @@ class LookIT {
                                 .matches("(?is).*(winemall|와인몰).*"));
     }
 
-    @Test
-    @Tag("slow")
-    @ExtendWith(Chromium.class)
-    void the_pages_wear_the_look_and_stay_readable(Page page) throws IOException {
-        var picture = new ClassPathResource("bottles/red.png").getContentAsByteArray();
-        page.route(
-                "**/api/shop/pictures/*",
-                route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(picture)));
-        StorefrontIT.logInWithForm(page, address);
-
-        assertThat(Accessibility.faults(page, address, List.of("/"), "en", ColorScheme.LIGHT))
-                .isEmpty();
-        assertThat(page).hasTitle("Wines – Léon & Fils");
-        assertThat(page.locator(".logo")).hasText("Léon & Fils");
-        assertThat(page.locator(".logo img")).hasAttribute("src", LOOK.logoPath());
-        assertThat(page.locator(".welcome")).containsText("Since 1921.");
-        assertThat(page.locator(".welcome img")).hasAttribute("src", LOOK.picturePath());
-        assertThat(page.locator(".release-banner .primary"))
-                .hasCSS("background-color", "rgb(255, 215, 0)");
-
-        page.navigate(address + "/events/before");
-        StorefrontIT.button(page, "Remind me").click();
-        var calendar = page.locator("a[download='Léon & Fils.ics']").getAttribute("href");
-        assertThat(URLDecoder.decode(calendar, UTF_8))
-                .contains("SUMMARY:Léon & Fils: ")
-                .doesNotContainIgnoringCase("WineMall");
-    }
-
     private static String built(String name) {
         try {
             return new ClassPathResource("pages/" + name).getContentAsString(UTF_8);
@@ -157,5 +150,9 @@ class LookIT {
         var request =
                 HttpRequest.newBuilder(URI.create(address + path)).header("Accept", "text/html");
         return HTTP.send(request.build(), BodyHandlers.ofString(UTF_8)).body();
+    }
+
+    private String anyWine() {
+        return merchant.read("/api/products?size=1").at("/content/0/id").asString();
     }
 }

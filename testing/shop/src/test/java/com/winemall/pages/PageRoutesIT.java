@@ -1,23 +1,11 @@
 package com.winemall.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import com.winemall.gateway.Tokens;
-import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Languages;
-import com.winemall.settings.ShopLanguages;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.web.util.HtmlUtils;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
+import com.winemall.shop.Merchant;
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shop;
+import com.winemall.shop.ShopTest;
+import com.winemall.shop.Wine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -27,23 +15,34 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.web.util.HtmlUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// How the files of the pages are served. [StorefrontIT] tests the pages themselves.
-@FakeShopTest
+@ShopTest
 class PageRoutesIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final String BROWSER = "text/html,application/xhtml+xml,*/*;q=0.8";
 
-    private final FakeShop shop;
-    private final int port;
+    private final Shop shop;
+    private final Merchant merchant;
+    private final String address;
 
-    PageRoutesIT(FakeShop shop, @LocalServerPort int port) {
+    PageRoutesIT(Shop shop) {
         this.shop = shop;
-        this.port = port;
+        this.merchant = shop.merchant();
+        this.address = shop.url().toString();
     }
 
     @ParameterizedTest
@@ -73,6 +72,10 @@ class PageRoutesIT {
 
     @Test
     void visitors_read_who_sells_and_under_which_terms() throws Exception {
+        merchant.changeSettings("look", look -> look.put("name", "Test \"Cellar\""));
+        merchant.changeSettings("merchant", seller -> seller.put("name", "Test \"Cellar\""));
+        shop.caches().refreshGateway();
+
         var seller = text(get("/api/shop", "Accept", "*/*"));
         var terms = text(get("/api/shop/terms", "Accept", "*/*"));
         var privacy = text(get("/api/shop/privacy?version=template", "Accept", "*/*"));
@@ -81,9 +84,9 @@ class PageRoutesIT {
                 .isEqualTo(
                         """
                         {"name":"Test \\"Cellar\\"","representative":"Jane Roe",\
-                        "address":"1 Test Street, Seoul","phone":"02-123-4567",\
-                        "email":"shop@winemall.test","businessNumber":"123-45-67890",\
-                        "mailOrderNumber":"2026-Seoul-0001","country":"KR","withdrawalDays":7,\
+                        "address":"1 Sejong-daero, Jung-gu, Seoul","phone":"02-0000-0000",\
+                        "email":"shop@winemall.local","businessNumber":"000-00-00000",\
+                        "mailOrderNumber":"2026-Seoul-0000","country":"KR","withdrawalDays":7,\
                         "pricePerLitre":false,"ageToConfirm":19,\
                         "currency":"KRW","currencyDigits":0,"trial":false,\
                         "terms":"template","privacy":"template","languages":["ko","en"],\
@@ -103,13 +106,11 @@ class PageRoutesIT {
     @ParameterizedTest
     @CsvSource({"'ko-KR,en;q=0.8', ko, en", "'de,ko;q=0.5', en, ko", "fr, fr, en"})
     void scripts_and_styles_are_small_and_kept_by_the_browser(
-            String accepted, String language, String other, @Autowired CurrentSettings polled)
-            throws Exception {
-        String document;
-        try (var settings = new GatewaySettings(polled)) {
-            settings.set(new ShopLanguages(Languages.all()));
-            document = text(get("/", "Accept-Language", accepted));
-        }
+            String accepted, String language, String other) throws Exception {
+        merchant.changeSettings(
+                "languages", it -> it.putArray("offered").add("ko").add("en").add("fr"));
+        shop.caches().refreshGateway();
+        var document = text(get("/", "Accept-Language", accepted));
         var assets = Pattern.compile("/assets/[^\"]+").matcher(document).results().toList();
 
         int size = 0;
@@ -147,58 +148,54 @@ class PageRoutesIT {
 
     @Test
     void a_hundred_open_pages_cost_the_service_few_requests() {
-        shop.open();
+        var release = openRelease();
         var pages =
                 IntStream.range(0, 100)
-                        .mapToObj(_ -> request("/api/events/open", "Sec-Fetch-Site", "same-origin"))
+                        .mapToObj(_ -> request(release.path(), "Sec-Fetch-Site", "same-origin"))
                         .map(request -> HTTP.sendAsync(request, BodyHandlers.ofString()))
                         .toList();
 
-        var bodies = pages.stream().map(page -> page.join().body()).distinct();
+        var answers = pages.stream().map(page -> page.join().body()).distinct().toList();
 
-        assertThat(bodies).singleElement().asString().contains("\"remaining\":43");
-        assertThat(shop.releases.looks).hasValueBetween(1, 30);
+        // Each answer of the service differs, because it has the time in `now`.
+        assertThat(answers)
+                .hasSizeBetween(1, 30)
+                .allMatch(it -> it.contains("\"remaining\":43") && it.contains("\"now\":"));
     }
 
     @Test
     void a_visitors_headers_do_not_change_what_the_others_get() throws Exception {
-        shop.open();
+        var release = openRelease();
         var odd =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/events/open"))
+                HttpRequest.newBuilder(URI.create(address + release.path()))
                         .headers("Sec-Fetch-Site", "same-origin", "Accept", "image/png");
         HTTP.send(odd.build(), BodyHandlers.discarding());
 
-        assertThat(text(get("/api/events/open", "Sec-Fetch-Site", "same-origin")))
+        assertThat(text(get(release.path(), "Sec-Fetch-Site", "same-origin")))
                 .contains("\"remaining\":43");
     }
 
     @Test
     void a_refusal_is_not_shared() throws Exception {
-        shop.open();
-        assertThat(get("/api/events/new", "Sec-Fetch-Site", "same-origin").statusCode())
-                .isEqualTo(404);
-        shop.releases.add("new", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofHours(1));
+        var draft = merchant.addWine(1, Map.of("status", "DRAFT"));
+        assertThat(get(draft.path(), "Sec-Fetch-Site", "same-origin").statusCode()).isEqualTo(404);
+        merchant.login().patch(draft.path(), Map.of("status", "PUBLISHED")).expect(200);
 
-        assertThat(get("/api/events/new", "Sec-Fetch-Site", "same-origin").statusCode())
-                .isEqualTo(200);
+        assertThat(get(draft.path(), "Sec-Fetch-Site", "same-origin").statusCode()).isEqualTo(200);
     }
 
     @Test
     void the_document_of_a_release_has_what_its_page_shows() throws Exception {
-        shop.open();
-        var release = shop.releases.events.get("open");
-        release.put("name", "</script> & more");
+        var wine = merchant.addWine(1);
+        var release = merchant.openSale(wine, 1, Map.of("name", "</script> & more"));
+        var cookie = "access=" + shop.newShopper().login().token();
 
-        var visitors = answersIn(text(get("/events/open", "Accept", BROWSER)));
-        var members = answersIn(text(get("/events/open", "Cookie", "access=" + Tokens.of("kim"))));
+        var visitors = answersIn(text(get("/events/" + release.id(), "Accept", BROWSER)));
+        var members = answersIn(text(get("/events/" + release.id(), "Cookie", cookie)));
 
         assertThat(visitors.propertyNames())
-                .containsExactly(
-                        "/api/closure",
-                        "/api/events/open",
-                        "/api/fulfilment",
-                        "/api/products/" + release.get("productId"));
-        assertThat(visitors.path("/api/events/open").path("name").asString())
+                .containsExactly("/api/closure", release.path(), "/api/fulfilment", wine.path());
+        assertThat(visitors.path(release.path()).path("name").asString())
                 .isEqualTo("</script> & more");
         assertThat(members.propertyNames())
                 .containsAll(visitors.propertyNames())
@@ -207,14 +204,19 @@ class PageRoutesIT {
 
     @Test
     void the_document_of_an_offer_has_its_name_and_all_its_wines() throws Exception {
-        shop.open();
-        shop.offers.add(FakeOffers.RELEASE, Duration.ofHours(1));
+        var wines = List.of(merchant.addWine(6), merchant.addWine(6), merchant.addWine(6));
+        var items = wines.stream().map(wine -> wine.line(6)).toList();
+        var offer =
+                merchant.planSale(
+                        items,
+                        shop.now().plus(Duration.ofHours(1)),
+                        Map.of("name", "The winter cellar"));
 
-        var document = text(get("/events/" + FakeOffers.RELEASE, "Accept", BROWSER));
+        var document = text(get("/events/" + offer.id(), "Accept", BROWSER));
 
         assertThat(document).containsPattern("<title>[^<]*The winter cellar");
         assertThat(answersIn(document).propertyNames())
-                .containsAll(FakeOffers.WINES.stream().map(it -> "/api/products/" + it).toList());
+                .containsAll(wines.stream().map(Wine::path).toList());
     }
 
     static JsonNode answersIn(String document) {
@@ -224,11 +226,11 @@ class PageRoutesIT {
 
     @Test
     void other_clients_get_a_fresh_response_each_time() throws Exception {
-        shop.open();
-        get("/api/events/open", "Accept", "*/*");
-        shop.releases.events.get("open").put("remaining", 42);
+        var release = openRelease();
+        get(release.path(), "Accept", "*/*");
+        shop.newShopper().enter(release).expect(201);
 
-        assertThat(text(get("/api/events/open", "Accept", "*/*"))).contains("\"remaining\":42");
+        assertThat(text(get(release.path(), "Accept", "*/*"))).contains("\"remaining\":42");
     }
 
     private HttpResponse<byte[]> get(String path, String header, String value) throws Exception {
@@ -236,9 +238,7 @@ class PageRoutesIT {
     }
 
     private HttpRequest request(String path, String header, String value) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .header(header, value)
-                .build();
+        return HttpRequest.newBuilder(URI.create(address + path)).header(header, value).build();
     }
 
     private static String text(HttpResponse<byte[]> response) {
@@ -247,5 +247,9 @@ class PageRoutesIT {
 
     private static byte[] unzip(HttpResponse<byte[]> response) throws IOException {
         return new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes();
+    }
+
+    private Sale openRelease() {
+        return merchant.openSale(merchant.addWine(43), 43, Map.of());
     }
 }

@@ -1,46 +1,34 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
+import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.WaitUntilState;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// Passkeys with Chromium's virtual authenticator, whose user agrees to everything at once.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class PasskeyPagesIT {
-
-    private final FakeShop shop;
-    private final String address;
-
-    PasskeyPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+class PasskeyPagesIT extends ShoppingTest {
 
     @Test
-    void a_member_takes_the_offer_signs_in_with_the_passkey_and_removes_it(Page page) {
-        shop.open();
-        addAuthenticator(page);
-        page.navigate(address + "/login?then=/orders");
-        click(page, "Use a passkey");
+    void a_member_takes_the_offer_signs_in_with_the_passkey_and_removes_it() {
+        var member = shop.newShopper().login();
+        // Without a choice, the pages would change to the language of the account.
+        page.addInitScript("localStorage.setItem('language', 'en')");
+        addAuthenticator();
+        open("/login?then=/orders");
+        button("Use a passkey").click();
         assertThat(page.getByText("No passkey was used")).isVisible();
-        page.getByLabel("Email address").fill("kim@example.com");
-        page.getByLabel("Password").fill(FakeShop.PASSWORD);
-        click(page, "Sign in");
+        page.getByLabel("Email address").fill(member.email());
+        page.getByLabel("Password").fill(member.password());
+        button("Sign in").click();
 
         page.getByText("Set up a passkey").click();
         page.getByLabel("Device").fill("Laptop");
-        page.locator("details[open]").getByLabel("Current password").fill(FakeShop.PASSWORD);
-        click(page, "Create passkey");
+        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        button("Create passkey").click();
         assertThat(page.getByText("Passkey: Laptop")).isVisible();
 
         // This browser now suggests the passkey in the form, and the virtual user takes it.
@@ -53,16 +41,16 @@ class PasskeyPagesIT {
         // A browser that does not know about the passkey has the button.
         page.context().clearCookies();
         page.evaluate("localStorage.removeItem('passkey')");
-        page.navigate(address + "/login?then=/account");
-        click(page, "Use a passkey");
+        open("/login?then=/account");
+        button("Use a passkey").click();
 
         page.getByText("Passkey: Laptop").click();
-        page.locator("details[open]").getByLabel("Current password").fill(FakeShop.PASSWORD);
-        click(page, "Remove passkey");
+        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        button("Remove passkey").click();
         assertThat(page.getByText("Passkey: Laptop")).isHidden();
     }
 
-    private static void addAuthenticator(Page page) {
+    private void addAuthenticator() {
         var options =
                 """
                 {"options": {"protocol": "ctap2", "transport": "internal", "hasResidentKey": true,
@@ -73,9 +61,5 @@ class PasskeyPagesIT {
         tools.send(
                 "WebAuthn.addVirtualAuthenticator",
                 JsonParser.parseString(options).getAsJsonObject());
-    }
-
-    private static void click(Page page, String button) {
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).click();
     }
 }

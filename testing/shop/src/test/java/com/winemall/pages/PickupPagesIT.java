@@ -1,190 +1,166 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.SelectOption;
-
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.TextStyle;
+import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.time.Instant;
-import java.util.Map;
-import java.util.regex.Pattern;
 
 /// Choosing pick-up or delivery, and the page of an order that is ready.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class PickupPagesIT {
+class PickupPagesIT extends ShoppingTest {
 
     private static final Page.GetByLabelOptions EXACT = new Page.GetByLabelOptions().setExact(true);
 
-    private final FakeShop shop;
-    private final String address;
-
-    PickupPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
-
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-    }
-
     @Test
-    void a_wine_is_ordered_for_a_store_unless_the_customer_wants_it_delivered(Page page) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        StorefrontIT.checkOut(page);
-        assertThat(page.getByText("110 Sejong-daero, Seoul")).isVisible();
+    void a_wine_is_ordered_for_a_store_unless_the_customer_wants_it_delivered() {
+        var customer = logIn();
+        open(addWine(7));
+        checkOut();
+        assertThat(page.getByText("110 Sejong-daero, Jung-gu, Seoul")).isVisible();
 
-        order(page, "250,000 won").click();
-        page.waitForURL(Pattern.compile("/orders/"));
+        order("250,000 won").click();
+        var order = shownOrder(customer);
 
         assertThat(page.getByText("Pick up at WineMall Gwanghwamun")).isVisible();
-        assertThat(shop.orders.get(idOf(page)).get("fulfilment"))
-                .isEqualTo(Map.of("type", "PICKUP", "storeId", "s1"));
+        assertThat(order.read().get("fulfilment")).isEqualTo(json(PICKUP));
     }
 
     @Test
-    void an_unpaid_order_is_moved_to_another_store(Page page) {
-        var order = shop.orders.get(FakeShop.UNPAID);
-        order.put("fulfilment", Map.of("type", "PICKUP", "storeId", "another"));
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+    void an_unpaid_order_is_moved_to_another_store() {
+        var elsewhere = Map.of("type", "PICKUP", "storeId", "0199a0b0-0000-7000-8000-000000000102");
+        var order = unpaidOrder(logIn(), Map.of("fulfilment", elsewhere));
+        open(order);
 
         page.getByText("Get it another way").click();
-        page.getByLabel("Delivery or pick-up").selectOption("s1");
-        StorefrontIT.button(page, "Use this choice").click();
+        page.getByLabel("Delivery or pick-up").selectOption(STORE);
+        button("Use this choice").click();
 
         assertThat(page.getByLabel("Delivery or pick-up")).isHidden();
-        assertThat(order).containsEntry("fulfilment", Map.of("type", "PICKUP", "storeId", "s1"));
+        assertThat(order.read().get("fulfilment")).isEqualTo(json(PICKUP));
     }
 
     @Test
-    void an_address_has_to_be_complete(Page page) {
-        StorefrontIT.logIn(page, address);
-        int before = shop.orders.size();
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        StorefrontIT.checkOut(page);
+    void an_address_has_to_be_complete() {
+        var customer = logIn();
+        open(addWine(7));
+        checkOut();
         page.getByLabel("Delivery or pick-up")
                 .selectOption(new SelectOption().setLabel("Delivery to an address"));
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
 
-        order(page, "250,000 won").click();
-        assertThat(shop.orders).hasSize(before);
+        order("250,000 won").click();
+        assertThat(page.getByLabel("Phone")).isFocused();
         page.getByLabel("Phone").fill("010-1234-5678");
         page.getByLabel("Postal code").fill("04524");
         page.getByLabel("Street and town", EXACT).fill("110 Sejong-daero");
-        order(page, "250,000 won").click();
+        order("250,000 won").click();
 
         assertThat(page.getByText("110 Sejong-daero, 04524")).isVisible();
+        assertThat(customer.login().get("/api/orders").body().get("content")).hasSize(1);
     }
 
     @Test
-    void an_order_that_is_ready_shows_its_code_and_the_way(Page page) {
-        StorefrontIT.logIn(page, address);
+    void an_order_that_is_ready_shows_its_code_and_the_way() {
+        var order = unpaidOrder(logIn(), Map.of("fulfilment", PICKUP)).pay();
+        var ready = merchant.post(order.path() + "/readiness", Map.of());
+        var lastDay =
+                Instant.parse(ready.at("/pickup/collectBy").asString())
+                        .atZone(ZoneId.of("Asia/Seoul"))
+                        .getDayOfWeek()
+                        .getDisplayName(TextStyle.FULL, Locale.UK);
 
-        page.navigate(address + "/orders/READY");
+        open(order);
 
-        assertThat(page.getByText("012345")).isVisible();
-        assertThat(page.getByText("110 Sejong-daero, Seoul")).isVisible();
-        assertThat(page.getByText("Pick it up by Friday")).isVisible();
+        assertThat(page.getByText(order.read().get("pickupCode").asString())).isVisible();
+        assertThat(page.getByText("110 Sejong-daero, Jung-gu, Seoul")).isVisible();
+        assertThat(page.getByText("Pick it up by " + lastDay)).isVisible();
     }
 
     @Test
-    void staff_make_an_order_ready_and_hand_it_over_to_the_customer_with_the_code(Page page) {
-        shop.role = "CELLAR";
-        shop.orders.remove("READY");
-        var order = shop.orders.get("PREPARING");
-        order.put("fulfilment", Map.of("type", "PICKUP", "storeId", "s1"));
-        order.put("customerId", "kim");
-        StorefrontIT.logIn(page, address);
+    void staff_make_an_order_ready_and_hand_it_over_to_the_customer_with_the_code() {
+        var order = unpaidOrder(shop.newShopper(), Map.of("fulfilment", PICKUP)).pay();
 
-        page.navigate(address + "/console/packing");
-        StorefrontIT.button(page, "Mark as ready").click();
+        openAs("CELLAR", "/console/packing?q=" + order.id());
+        button("Mark as ready").click();
         assertThat(page.getByRole(AriaRole.CELL).getByText("ready for pick-up")).isVisible();
-        StorefrontIT.link(page, "Pick-up").click();
-        page.getByLabel("The customer's code").fill("999999");
-        StorefrontIT.button(page, "Find").click();
+        var code = order.read().get("pickupCode").asString();
+        link("Pick-up").click();
+        page.getByLabel("The customer's code").fill(code.equals("999999") ? "000000" : "999999");
+        button("Find").click();
         assertThat(page.getByText("No order with this code is ready for pick-up.")).isVisible();
-        page.getByLabel("The customer's code").fill("012345");
-        StorefrontIT.button(page, "Find").click();
-        page.getByLabel("I have checked the ID: this is Kim Seoyeon, who is of legal age").check();
-        StorefrontIT.button(page, "Mark as picked up").click();
+        page.getByLabel("The customer's code").fill(code);
+        button("Find").click();
+        page.getByLabel("I have checked the ID: this is Customer 1, who is of legal age").check();
+        button("Mark as picked up").click();
 
         assertThat(page.getByText("Handed over. The order is complete.")).isVisible();
-        assertThat(order).containsEntry("status", "COLLECTED");
-        assertThat(shop.refused).isEmpty();
+        assertThat(order.status()).isEqualTo("COLLECTED");
     }
 
     @Test
-    void an_order_that_began_without_a_checkout_asks_for_the_address_before_it_is_paid(Page page) {
-        shop.stores.isEmpty = true;
-        answer(
-                page,
-                "/api/fulfilment",
-                """
-                {"pickup":false,"delivery":true,"deliveryCost":5000}
-                """);
-        StorefrontIT.logIn(page, address);
-        var order = shop.orders.get(FakeShop.UNPAID);
-        order.put("paymentDueAt", Instant.now().plusSeconds(62).toString());
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
-        var pay =
-                page.getByRole(
-                        AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Pay 455,000 won"));
+    void an_order_that_began_without_a_checkout_asks_for_the_address_before_it_is_paid() {
+        closeTheStores();
+        merchant.changeSettings("delivery", delivery -> delivery.put("cost", 5_000));
+        var order = unpaidOrder(logIn());
+        page.clock().install();
+        open(order);
+        var pay = button("Pay 455,000 won");
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
         page.getByLabel("old enough to buy alcohol").check();
         pay.click();
-        assertThat(order).doesNotContainKey("fulfilment");
+        assertThat(page.getByLabel("Phone")).isFocused();
+        assertThat(order.read().has("fulfilment")).isFalse();
 
-        assertThat(StorefrontIT.heading(page, "Less than a minute left")).isVisible();
+        advanceClocks(Duration.between(shop.now(), order.paymentDueAt()).minusSeconds(55));
+        assertThat(heading("Less than a minute left")).isVisible();
         assertThat(page.getByLabel("Name", EXACT)).hasValue("Kim Seoyeon");
         page.getByLabel("Phone").fill("010-1234-5678");
         page.getByLabel("Postal code").fill("04524");
         page.getByLabel("Street and town", EXACT).fill("110 Sejong-daero");
         pay.click();
-        page.waitForURL(Pattern.compile("/pay/"));
+        assertThat(heading("Test payment")).isVisible();
 
-        assertThat(order.get("fulfilment").toString()).contains("110 Sejong-daero");
+        assertThat(order.read().get("fulfilment").toString()).contains("110 Sejong-daero");
     }
 
     @Test
-    void the_first_price_that_a_visitor_sees_comes_with_the_cost_of_the_delivery(Page page) {
-        var wine = address + "/products/" + FakeShop.ALMAVIVA;
-        page.route(wine, PickupPagesIT::sellFromFrance);
-        page.route(address + "/basket", PickupPagesIT::sellFromFrance);
-        shop.stores.isEmpty = true;
-        answer(
-                page,
-                "/api/fulfilment",
-                """
-                {"pickup":false,"delivery":true,"deliveryCost":5000,"deliveryFreeFrom":400000}
-                """);
+    void the_first_price_that_a_visitor_sees_comes_with_the_cost_of_the_delivery() {
+        var wine = addWine(7);
+        closeTheStores();
+        merchant.changeSettings("region", it -> it.put("country", "FR").put("withdrawalDays", 14));
+        merchant.changeSettings(
+                "delivery",
+                it ->
+                        it.put("cost", 5_000)
+                                .put("freeFrom", 400_000)
+                                .putArray("countries")
+                                .add("FR"));
+        changeDocument(pageOf(wine), document -> inCurrency("EUR", document));
+        changeDocument("/basket", document -> inCurrency("EUR", document));
 
-        page.navigate(wine);
+        open(wine);
         assertThat(page.getByText("€2,550.00 with delivery. Delivery is free from €4,000.00."))
                 .isVisible();
-        StorefrontIT.checkOut(page);
+        checkOut();
         assertThat(page.getByText("Delivery costs €50.00")).isVisible();
-        assertThat(order(page, "€2,550.00")).isVisible();
+        assertThat(order("€2,550.00")).isVisible();
 
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/basket");
+        giveCoupon(logIn(), 300_000);
+        open("/basket");
         assertThat(page.locator("[name=country]")).hasValue("FR");
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("One more")).click();
-        assertThat(order(page, "€4,500.00")).isVisible();
+        button("One more").click();
+        assertThat(order("€4,500.00")).isVisible();
     }
 
     /// Changes what the page reads from its document.
@@ -203,22 +179,7 @@ class PickupPagesIT {
                                                 "&quot;country&quot;:&quot;FR&quot;")));
     }
 
-    private static void answer(Page page, String path, String json) {
-        page.route(
-                "**" + path,
-                route ->
-                        route.fulfill(
-                                new Route.FulfillOptions()
-                                        .setContentType("application/json")
-                                        .setBody(json)));
-    }
-
-    private static Locator order(Page page, String amount) {
-        return page.getByRole(
-                AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Order for " + amount));
-    }
-
-    private static String idOf(Page page) {
-        return page.url().substring(page.url().lastIndexOf('/') + 1);
+    private Locator order(String amount) {
+        return button("Order for " + amount);
     }
 }

@@ -1,52 +1,85 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-
+import com.winemall.shop.Login;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
 
-import java.util.Map;
-
-/// The pages of a login at a provider, in a real browser.
-@FakeShopTest
-@ExtendWith(Chromium.class)
+/// The pages of a login at a provider. The local mall has no such provider, so the browser gets
+/// made-up answers to the calls that concern one, and the session of a real customer.
 @Tag("slow")
-class ProviderPagesIT {
+class ProviderPagesIT extends ShoppingTest {
 
-    private final FakeShop shop;
-    private final String address;
+    private static final String KAKAO_PAGE = "https://provider.test/authorize";
+    private static final List<Map<String, String>> PROVIDERS =
+            List.of(Map.of("id", "kakao", "name", "Kakao", "nameKo", "카카오"));
 
-    ProviderPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+    /// The path and the body of each call that has ended with a made-up answer.
+    private final List<String> requests = new ArrayList<>();
+
+    private Login member;
+    private String outcome = "UNKNOWN";
+    private boolean isLinked;
 
     @BeforeEach
-    void open_the_shop() {
-        shop.open();
+    void offer_kakao() {
+        member = shop.newShopper().login();
+        page.addInitScript("localStorage.setItem('language', 'en')");
+        page.route("**/api/login-providers", route -> answer(route, PROVIDERS));
+        page.route(
+                "**/api/session/providers/kakao",
+                route -> answer(route, Map.of("url", KAKAO_PAGE)));
+        page.route(
+                "**/api/session/providers/kakao/code",
+                route -> {
+                    if (outcome.equals("LOGGED_IN")) {
+                        renewToken(member);
+                    }
+                    accept(
+                            route,
+                            Map.of(
+                                    "outcome",
+                                    outcome,
+                                    "name",
+                                    "Seoyeon",
+                                    "email",
+                                    "kim@example.com"));
+                });
+        page.route(
+                "**/api/session/{sign-up,link}",
+                route -> {
+                    renewToken(member);
+                    isLinked = true;
+                    accept(route, Map.of());
+                });
+        var link = Map.of("provider", "kakao", "subject", "1", "linkedAt", shop.now());
+        page.route(
+                "**/api/users/me/providers",
+                route -> answer(route, isLinked ? List.of(link) : List.of()));
+        page.route(
+                "**/api/users/me/providers/kakao",
+                route -> {
+                    isLinked = false;
+                    accept(route, Map.of());
+                });
     }
 
     @Test
-    void a_new_customer_checks_name_and_address_and_goes_on_where_they_were(Page page) {
-        visitKakao(page, "/basket", "code=c&state=s");
+    void a_new_customer_checks_name_and_address_and_goes_on_where_they_were() {
+        visitKakao("/basket", "code=c&state=s");
         assertThat(page.getByLabel("Email address")).hasValue("kim@example.com");
         assertThat(page).hasURL(address + "/login/kakao");
 
-        button(page, "Create an account").click();
+        button("Create an account").click();
 
         page.waitForURL(address + "/basket");
-        assertThat(shop.providers.requests)
+        assertThat(requests)
                 .containsExactly(
                         "/api/session/providers/kakao/code {\"code\":\"c\",\"state\":\"s\"}",
                         """
@@ -55,49 +88,64 @@ class ProviderPagesIT {
     }
 
     @Test
-    void a_member_is_asked_for_the_password_and_can_disconnect_again(Page page) {
-        shop.providers.outcome = "ADDRESS_KNOWN";
-        shop.providers.isLinked = true;
-        visitKakao(page, "/account", "code=c&state=s");
+    void a_member_is_asked_for_the_password_and_can_disconnect_again() {
+        outcome = "ADDRESS_KNOWN";
+
+        visitKakao("/account", "code=c&state=s");
 
         // The page before has a password field too.
-        assertThat(button(page, "Connect and sign in")).isVisible();
-        page.getByLabel("Password").fill(FakeShop.PASSWORD);
-        button(page, "Connect and sign in").click();
+        assertThat(button("Connect and sign in")).isVisible();
+        page.getByLabel("Password").fill(member.password());
+        button("Connect and sign in").click();
         page.getByText("Connected with Kakao").click();
-        page.locator("details[open]").getByLabel("Current password").fill(FakeShop.PASSWORD);
-        button(page, "Disconnect").click();
+        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        button("Disconnect").click();
 
         assertThat(page.getByText("Connected with Kakao")).isHidden();
-        assertThat(shop.providers.requests.get(1)).contains("/link", FakeShop.PASSWORD);
+        assertThat(requests.get(1)).contains("/link", member.password());
     }
 
     @Test
-    void a_login_never_leads_to_another_site(Page page) {
-        shop.providers.outcome = "LOGGED_IN";
+    void a_login_never_leads_to_another_site() {
+        outcome = "LOGGED_IN";
 
-        visitKakao(page, "x:https://evil.test", "code=c&state=s");
+        visitKakao("x:https://evil.test", "code=c&state=s");
 
-        assertThat(link(page, "Kim Seoyeon")).isVisible();
+        assertThat(link("Customer")).isVisible();
         assertThat(page).hasURL(address + "/");
     }
 
     @Test
-    void a_customer_who_declines_at_the_provider_finds_the_way_back(Page page) {
-        visitKakao(page, "/", "error=access_denied&state=s");
+    void a_customer_who_declines_at_the_provider_finds_the_way_back() {
+        visitKakao("/", "error=access_denied&state=s");
 
-        link(page, "Back to sign-in").click();
+        link("Back to sign-in").click();
 
-        assertThat(heading(page, "Sign in")).isVisible();
-        assertThat(shop.providers.requests).isEmpty();
+        assertThat(heading("Sign in")).isVisible();
+        assertThat(requests).isEmpty();
     }
 
-    private void visitKakao(Page page, String then, String answer) {
+    private void visitKakao(String then, String answer) {
         var back = Map.of("Location", address + "/login/kakao?" + answer);
         page.route(
-                FakeProviders.PAGE,
+                KAKAO_PAGE,
                 route -> route.fulfill(new Route.FulfillOptions().setStatus(302).setHeaders(back)));
-        page.navigate(address + "/login?then=" + then);
-        button(page, "Continue with Kakao").click();
+        var login = "/login?then=" + then;
+        changeDocument(
+                login,
+                document ->
+                        document.replace(
+                                "\"/api/login-providers\":[]",
+                                "\"/api/login-providers\":" + json(PROVIDERS)));
+        open(login);
+        button("Continue with Kakao").click();
+    }
+
+    private void accept(Route route, Object body) {
+        requests.add(
+                route.request().url().substring(address.length())
+                        + " "
+                        + route.request().postData());
+        answer(route, body);
     }
 }

@@ -1,58 +1,46 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.FakeOffers.BALLOT;
-import static com.winemall.pages.FakeOffers.RELEASE;
-import static com.winemall.pages.FakeOffers.WINES;
-import static com.winemall.pages.FakeOffers.units;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
-
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shopper;
+import com.winemall.shop.Wine;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A release, an allocation and a ballot of six wines, as a customer sees them on a phone.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class SeveralWinesPagesIT {
+class SeveralWinesPagesIT extends ShoppingTest {
 
-    private final FakeShop shop;
-    private final String address;
+    private static final Map<String, ?> TERMS =
+            Map.of("name", "The winter cellar", "minimumBottles", 3);
 
-    SeveralWinesPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-        shop.open();
-    }
+    private Shopper customer;
+    private List<Wine> wines;
 
     @BeforeEach
-    void log_in_on_a_phone(Page page) {
-        StorefrontIT.logInWithForm(page, address);
+    void log_in_on_a_phone() {
+        customer = logIn();
         page.setViewportSize(360, 740);
     }
 
     @Test
-    void a_waiting_page_remembers_the_choice_and_sends_no_request(Page page) {
-        shop.offers.add(RELEASE, Duration.ofHours(1));
-        page.navigate(address + "/events/" + RELEASE);
-        choose(page, 1, 0, 1);
+    void a_waiting_page_remembers_the_choice_and_sends_no_request() {
+        open(planOffer(Duration.ofHours(1), Map.of()));
+        choose(1, 0, 1);
         List<String> requests = new ArrayList<>();
         page.onRequest(request -> requests.add(request.url()));
 
@@ -60,136 +48,242 @@ class SeveralWinesPagesIT {
 
         assertThat(page.locator(".offer-bar"))
                 .containsText("2 bottles for 400,000 won The minimum is 3 bottles. Add 1 more.");
-        assertThat(button(page, "Opens at")).isInViewport();
-        assertThat(button(page, "Opens at")).isDisabled();
+        assertThat(button("Opens at")).isInViewport();
+        assertThat(button("Opens at")).isDisabled();
         assertThat(requests).isNotEmpty().noneMatch(url -> url.contains("/api/"));
     }
 
     @Test
-    void one_click_orders_what_is_left_and_queues_for_the_rest(Page page) {
-        shop.offers.add(RELEASE, Duration.ofMinutes(-1));
-        shop.offers.item(1).put("remaining", 1);
-        shop.offers.item(2).putAll(Map.of("remaining", 0, "status", "SOLD_OUT"));
-        shop.offers.item(3).putAll(Map.of("calledOff", "Corked.", "status", "CLOSED"));
-        page.navigate(address + "/events/" + RELEASE);
-        choose(page, 2, 2, 1);
-        assertThat(wine(page, 3)).containsText("Corked.");
-        assertThat(wine(page, 3).locator("input")).hasCount(0);
+    void one_click_orders_what_is_left_and_queues_for_the_rest() {
+        var release = planOffer(Duration.ZERO, Map.of(), 60, 1, 1);
+        awaitAllWines(release);
+        shop.newShopper()
+                .login()
+                .post(
+                        release.path() + "/entries",
+                        Map.of("items", List.of(units(2, 1), units(4, 2))))
+                .expect(201);
+        merchant.post(
+                release.path() + "/cancellation?productId=" + wines.get(3).id(),
+                Map.of("message", "Corked."));
+        var sent = recordEntries();
+        open(release);
+        choose(2, 2, 1);
+        assertThat(wine(3)).containsText("Corked.");
+        assertThat(wine(3).locator("input")).hasCount(0);
 
         page.getByLabel("I take nothing").check();
-        button(page, "Order these wines").click();
+        button("Order these wines").click();
         assertThat(page.getByText("nothing was ordered")).isInViewport();
         page.getByLabel("I take what is left").check();
-        button(page, "Order these wines").click();
+        button("Order these wines").click();
 
-        assertThat(button(page, "Pay 400,000 won")).isVisible();
-        assertThat(page.getByText("Tondonia Reserva 2011: 1 of 2")).isInViewport();
-        assertThat(shop.releases.wanted.get(RELEASE))
-                .isEqualTo(
-                        Map.of(
-                                "items",
-                                List.of(units(0, 2), units(1, 2), units(2, 1)),
-                                "acceptsFewer",
-                                true));
-        assertThat(wine(page, 2)).containsText("7th in the queue");
+        assertThat(button("Pay 400,000 won")).isVisible();
+        assertThat(page.getByText(titleOf(wines.get(1)) + ": 1 of 2")).isInViewport();
+        var entry = JsonMapper.shared().readTree(sent.getLast());
+        assertThat(unitsIn(entry.get("items")))
+                .containsExactly(units(0, 2), units(1, 2), units(2, 1));
+        assertThat(entry.get("acceptsFewer").asBoolean()).isTrue();
+        assertThat(wine(2)).containsText("1st in the queue");
         page.waitForRequest(
-                request -> request.url().endsWith("/wishes/me?productId=" + WINES.get(5)),
+                request -> request.url().endsWith("/wishes/me?productId=" + wines.get(5).id()),
                 () -> page.getByText("Would you like more bottles?").click());
 
-        link(page, "View order").first().click();
+        link("View order").first().click();
         assertThat(page.getByText("has to keep 3 bottles")).isVisible();
         assertThat(page.locator("aside .line button")).hasCount(0);
     }
 
     @Test
-    void an_allocation_starts_with_the_whole_share_and_demands_its_minimum(Page page) {
-        shop.offers.allocate();
-        page.navigate(address + "/products/" + WINES.get(4));
-        link(page, "See your wines").click();
+    void an_allocation_starts_with_the_whole_share_and_demands_its_minimum() {
+        allocate(Map.of());
+        open(wines.get(4));
+        link("See your wines").click();
         assertThat(page.getByText("12 bottles for 4,200,000 won")).isVisible();
 
-        choose(page, 0, 0, 0, 0, 0);
-        assertThat(button(page, "Order these wines")).isDisabled();
-        choose(page, 1);
-        button(page, "Order these wines").click();
+        choose(0, 0, 0, 0, 0);
+        assertThat(button("Order these wines")).isDisabled();
+        choose(1);
+        button("Order these wines").click();
 
-        assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
-        assertThat(shop.allocations.received)
-                .containsExactly(Map.of("items", List.of(units(0, 1), units(5, 2))));
+        assertThat(unitsIn(shownOrder(customer).read().get("lines")))
+                .containsExactlyInAnyOrder(units(0, 1), units(5, 2));
     }
 
     @Test
-    void an_entry_to_a_ballot_is_made_changed_and_withdrawn(Page page) {
-        shop.offers.ballot("ENTERING");
-        page.navigate(address + "/events/" + BALLOT);
+    void an_entry_to_a_ballot_is_made_changed_and_withdrawn() {
+        var ballot = openBallot(Map.of());
+        open(ballot);
 
-        choose(page, 2, 1);
-        button(page, "Enter the ballot").click();
-        assertThat(heading(page, "You are in the ballot")).isInViewport();
-        button(page, "Change my entry").click();
-        choose(page, 3);
-        button(page, "Save my entry").click();
-        assertThat(wine(page, 0)).containsText("You have entered for 3 bottles");
-        assertThat(shop.releases.entries.get(BALLOT))
-                .containsEntry("items", List.of(units(0, 3), units(1, 1)));
-        button(page, "Withdraw").click();
+        choose(2, 1);
+        button("Enter the ballot").click();
+        assertThat(heading("You are in the ballot")).isInViewport();
+        button("Change my entry").click();
+        choose(3);
+        button("Save my entry").click();
+        assertThat(wine(0)).containsText("You have entered for 3 bottles");
+        assertThat(unitsIn(customer.entryIn(ballot).body().get("items")))
+                .containsExactly(units(0, 3), units(1, 1));
+        button("Withdraw").click();
         page.locator("dialog[open] .danger").click();
 
-        assertThat(button(page, "Enter the ballot")).isVisible();
-        assertThat(shop.releases.entries).isEmpty();
+        assertThat(button("Enter the ballot")).isVisible();
+        customer.entryIn(ballot).expect(404);
+    }
+
+    /// Two customers want the only three bottles of a wine. Each has the page open, because either
+    /// may lose.
+    @Test
+    @Tag("nightly")
+    void an_open_page_follows_the_ballot_from_the_review_to_a_late_win() {
+        var ballot = openBallot(Map.of(), 3);
+        var entrants = List.of(customer, shop.newShopper());
+        var first = page;
+        try (var other = page.context().browser().newContext()) {
+            var pages = List.of(first, other.newPage());
+            for (int i = 0; i < entrants.size(); i++) {
+                page = pages.get(i);
+                logIn(entrants.get(i).login());
+                open(ballot);
+                choose(3);
+                button("Enter the ballot").click();
+                assertThat(heading("You are in the ballot")).isVisible();
+            }
+
+            shop.advanceClockTo(ballot.startsAt().plusSeconds(120));
+            assertThat(page.getByText("Entries have closed")).isVisible();
+            assertThat(page.locator(".offered input")).hasCount(0);
+
+            shop.advanceClockTo(ballot.startsAt().plusSeconds(240));
+            eventually().until(() -> merchant.read(ballot.path()).get("ballot").has("listHash"));
+            merchant.afterTest(() -> setBeaconDown(false));
+            setBeaconDown(true);
+            shop.advanceClockTo(ballot.startsAt().plusSeconds(310));
+            assertThat(heading("The draw is waiting for the beacon")).isVisible();
+
+            setBeaconDown(false);
+            shop.advanceClock(Duration.ofMinutes(1));
+            eventually()
+                    .until(() ->
+                            entrants.stream()
+                                    .anyMatch(it -> it.entryIn(ballot).body().has("orderId")));
+            int won = customer.entryIn(ballot).body().has("orderId") ? 0 : 1;
+            page = pages.get(1 - won);
+            assertThat(heading("You did not win in the draw")).isVisible();
+
+            var winner = entrants.get(won);
+            winner.orderOf(winner.entryIn(ballot)).awaitStatus("NOTPAYED").cancel();
+
+            assertThat(button("Pay 300,000 won")).isVisible();
+            assertThat(wine(0)).containsText("2nd in the draw · 3 bottles for you");
+        } finally {
+            page = first;
+        }
+    }
+
+    private void setBeaconDown(boolean isDown) {
+        shop.simulator("beacon").put("/behaviour", null, Map.of("down", isDown)).expect(200);
     }
 
     @Test
     @Tag("nightly")
-    void an_open_page_follows_the_ballot_from_the_review_to_a_late_win(Page page) {
-        shop.offers.ballot("REVIEW");
-        page.navigate(address + "/events/" + BALLOT);
-        assertThat(page.getByText("Entries have closed")).isVisible();
-        assertThat(page.locator(".offered input")).hasCount(0);
+    void the_pages_are_accessible_and_fit_a_phone() {
+        var release = planOffer(Duration.ofHours(3), LONG_TITLE);
+        var ballot = openBallot(LONG_TITLE);
+        allocate(LONG_TITLE);
+        open("/");
 
-        shop.offers.ballot("AWAITING_BEACON");
-        assertThat(heading(page, "The draw is waiting for the beacon")).isVisible();
-        shop.offers.draw(0);
-        assertThat(heading(page, "You did not win in the draw")).isVisible();
-        shop.offers.draw(2);
-        shop.say(
-                Map.of(
-                        "type",
-                        "order",
-                        "id",
-                        shop.releases.entries.get(BALLOT).get("orderId"),
-                        "status",
-                        "NOTPAYED",
-                        "at",
-                        Instant.now().toString()));
-
-        assertThat(button(page, "Pay 200,000 won")).isVisible();
-        assertThat(wine(page, 0)).containsText("31st in the draw · 2 bottles for you");
-        assertThat(wine(page, 1)).containsText("802nd in the draw · no win");
-    }
-
-    @Test
-    @Tag("nightly")
-    void the_pages_are_accessible_and_fit_a_phone(Page page) {
-        shop.lengthenTitles();
-        shop.releases.events.clear();
-        shop.offers.add(RELEASE, Duration.ofHours(3));
-        shop.offers.ballot("ENTERING");
-        shop.offers.allocate();
-
-        var pages = List.of("/events/" + RELEASE, "/events/" + BALLOT, "/allocations", "/");
+        var pages = List.of(pageOf(release), pageOf(ballot), "/allocations", "/");
 
         assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
-    private static Locator wine(Page page, int index) {
+    private Locator wine(int index) {
         return page.locator(".offered > li").nth(index);
     }
 
     /// Types the quantities of the first wines.
-    private static void choose(Page page, int... quantities) {
+    private void choose(int... quantities) {
         for (int i = 0; i < quantities.length; i++) {
-            wine(page, i).locator("input").fill(String.valueOf(quantities[i]));
+            wine(i).locator("input").fill(String.valueOf(quantities[i]));
         }
+    }
+
+    /// Adds six wines, and returns them as the items of a sale. The first wine costs 100,000 won in
+    /// it, and each further one 100,000 more.
+    ///
+    /// @param fields of each wine
+    /// @param terms of each item
+    /// @param bottles of the first wines; the others have 60
+    private List<Map<String, ?>> items(
+            Map<String, ?> fields, Map<String, ?> terms, int... bottles) {
+        wines = Stream.generate(() -> addWine(60, fields)).limit(6).toList();
+        List<Map<String, ?>> items = new ArrayList<>();
+        for (int i = 0; i < wines.size(); i++) {
+            var line = wines.get(i).line(i < bottles.length ? bottles[i] : 60);
+            items.add(with(with(line, terms), Map.of("price", 100_000 * (i + 1))));
+        }
+        return items;
+    }
+
+    /// Three bottles are both the limit of each wine and the minimum of an order.
+    private Sale planOffer(Duration startsIn, Map<String, ?> fields, int... bottles) {
+        var items = items(fields, Map.of("perCustomer", 3), bottles);
+        return merchant.planSale(
+                items, shop.now().plus(startsIn), with(TERMS, Map.of("waitingLine", true)));
+    }
+
+    /// Entries end after two minutes, the list closes after four, and the draw is after five.
+    private Sale openBallot(Map<String, ?> fields, int... bottles) {
+        var items = items(fields, Map.of("perCustomer", 3), bottles);
+        var start = shop.now().truncatedTo(ChronoUnit.SECONDS);
+        var times =
+                Map.of(
+                        "entriesUntil",
+                        start.plusSeconds(120),
+                        "listClosesAt",
+                        start.plusSeconds(240),
+                        "drawAt",
+                        start.plusSeconds(300));
+        var ballot =
+                merchant.planSale(
+                        items, start, with(TERMS, Map.of("kind", "BALLOT", "ballot", times)));
+        awaitAllWines(ballot);
+        // An entrant has to be told of the draw, so the ballot cannot merely be closed.
+        merchant.afterTest(() ->
+                merchant.post(
+                        ballot.path() + "/cancellation", Map.of("message", "The test is over.")));
+        return ballot;
+    }
+
+    /// Offers the customer two bottles of each wine.
+    private Sale allocate(Map<String, ?> fields) {
+        var items = items(fields, Map.of());
+        var allocation =
+                merchant.planSale(items, shop.now(), with(TERMS, Map.of("kind", "ALLOCATION")));
+        awaitAllWines(allocation);
+        var share =
+                Map.of("email", customer.login().email(), "quantities", Collections.nCopies(6, 2));
+        merchant.login().put(allocation.path() + "/allocations", List.of(share)).expect(200);
+        return allocation;
+    }
+
+    private void awaitAllWines(Sale sale) {
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(merchant.read(sale.path()).findValuesAsString("status"))
+                                .containsOnly("OPEN"));
+    }
+
+    private Map<String, ?> units(int wine, int quantity) {
+        return wines.get(wine).line(quantity);
+    }
+
+    /// Returns the wines and the quantities of an entry or of an order's lines.
+    private static List<Map<String, ?>> unitsIn(JsonNode items) {
+        return items.valueStream()
+                .<Map<String, ?>>map(it ->
+                        new Wine(it.get("productId").asString()).line(it.get("quantity").asInt()))
+                .toList();
     }
 }

@@ -1,10 +1,10 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
+import static com.winemall.shop.Shop.eventually;
+import static com.winemall.shop.Shopper.atOnce;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -14,49 +14,49 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.winemall.shop.Login;
+import com.winemall.shop.Order;
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shopper;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.InvalidKeyException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.binary.Base32;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// The storefront in a real browser.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class StorefrontIT {
+class StorefrontIT extends ShoppingTest {
 
+    /// The pages whose addresses have no id. [#pagesWithIds] has the others.
     private static final List<String> PAGES =
             List.of(
                     "/",
-                    "/products/" + FakeShop.ALMAVIVA,
-                    "/products/" + FakeShop.SOLD_OUT,
-                    "/products/" + FakeShop.IN_A_RELEASE,
                     "/basket",
                     "/events",
-                    "/events/before",
-                    "/events/open",
-                    "/events/sold-out",
-                    "/events/closed",
                     "/first-come",
                     "/terms",
                     "/privacy?version=template",
                     "/orders",
-                    "/orders/" + FakeShop.UNPAID,
-                    "/orders/PREPARING",
-                    "/orders/READY",
-                    "/pay/" + FakeShop.UNPAID,
                     "/coupons",
                     "/notices",
                     "/account",
@@ -70,122 +70,124 @@ class StorefrontIT {
                     "/adult-check",
                     "/no/such/page");
 
-    private final FakeShop shop;
-    private final String address;
-
-    StorefrontIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        // Not 127.0.0.1, where the cookies of other tests' shops are.
-        this.address = "http://localhost:" + port;
-    }
-
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-    }
+    private static final String ADMITTED = "You came 1st. One bottle is set aside for you";
+    private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
-    void every_page_is_accessible_and_fits_a_phone(Page page) {
-        checkEveryPage("ko", ColorScheme.LIGHT, page);
+    void every_page_is_accessible_and_fits_a_phone() {
+        checkEveryPage("ko", ColorScheme.LIGHT);
     }
 
     @Test
     @Tag("nightly")
-    void every_page_is_also_accessible_in_english_and_in_the_dark(Page page) {
-        checkEveryPage("en", ColorScheme.DARK, page);
+    void every_page_is_also_accessible_in_english_and_in_the_dark() {
+        checkEveryPage("en", ColorScheme.DARK);
     }
 
-    private void checkEveryPage(String language, ColorScheme scheme, Page page) {
-        shop.lengthenTitles();
-        logInWithForm(page, address);
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        checkOut(page);
+    private void checkEveryPage(String language, ColorScheme scheme) {
+        var customer = shop.newShopper();
+        var pages = new ArrayList<>(pagesWithIds(customer));
+        pages.addAll(PAGES);
+        giveCoupon(customer, 300_000);
+        merchant.startCampaign(500, 30_000, Map.of());
+        logInWithForm(customer.login());
+        open(pages.getFirst());
+        checkOut();
 
-        var faults = Accessibility.faults(page, address, PAGES, language, scheme);
+        var faults = Accessibility.faults(page, address, pages, language, scheme);
 
         assertThat(faults).isEmpty();
     }
 
     @Test
     @Tag("smoke")
-    void a_wine_is_found_ordered_and_paid_with_the_keyboard_alone(Page page) {
-        page.navigate(address);
+    void a_wine_is_found_ordered_and_paid_with_the_keyboard_alone() {
+        var customer = shop.newShopper();
+        giveCoupon(customer, 300_000);
+        var wine = addWine(7, Map.of("name", "Clos du Clavier"));
+        chooseEnglish();
+        open("/");
         page.getByLabel("Search").focus();
-        page.keyboard().type("almaviva");
-        press(link(page, "Viña Almaviva 2020"), "Enter");
-        press(button(page, "One more"), "Enter");
-        press(button(page, "Add to basket"), "Enter");
-        assertThat(link(page, "Go to basket")).isFocused();
+        page.keyboard().type("clavier");
+        press(link(titleOf(wine)), "Enter");
+        press(button("One more"), "Enter");
+        press(button("Add to basket"), "Enter");
+        assertThat(link("Go to basket")).isFocused();
         page.keyboard().press("Enter");
-        press(button(page, "Order for 500,000 won"), "Enter");
+        press(button("Order for 500,000 won"), "Enter");
 
         page.getByLabel("Email address").focus();
-        page.keyboard().type("kim@example.com");
+        page.keyboard().type(customer.login().email());
         page.keyboard().press("Tab");
-        page.keyboard().type(FakeShop.PASSWORD);
+        page.keyboard().type(customer.login().password());
         page.keyboard().press("Enter");
-        press(button(page, "Order for 450,000 won"), "Enter");
-        assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
-        openPortOneWindows(page);
-        press(page.getByLabel("old enough to buy alcohol"), "Space");
-        press(button(page, "Pay 450,000 won"), "Enter");
-        page.getByLabel("Mobile number").focus();
-        page.keyboard().type("010-1234-5678");
-        page.keyboard().press("Enter");
+        press(button("Order for 450,000 won"), "Enter");
+        assertThat(heading("2 bottles are set aside for you")).isVisible();
 
-        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
+        press(page.getByLabel("old enough to buy alcohol"), "Space");
+        press(button("Pay 450,000 won"), "Enter");
+        assertThat(heading("Test payment")).isVisible();
+        press(button("Pay"), "Enter");
+
+        assertThat(heading("Paid. We are preparing your order")).isVisible();
         assertThat(page.getByText("You paid 450,000 won.")).isVisible();
         assertThat(page.getByText("Basket")).isHidden();
     }
 
     @Test
     @Tag("smoke")
-    void a_double_click_and_a_lost_answer_order_once(Page page) {
-        logIn(page);
-        int before = shop.orders.size();
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        checkOut(page);
-        shop.answersLost.set(1);
+    void a_double_click_and_a_lost_answer_order_once() {
+        var customer = logIn();
+        open(addWine(7));
+        checkOut();
+        loseNextAnswer("**/api/orders");
 
-        button(page, "Order for 250,000 won").dblclick();
+        button("Order for 250,000 won").dblclick();
 
-        assertThat(heading(page, "1 bottle is set aside for you")).isVisible();
-        assertThat(shop.orders).hasSize(before + 1);
+        assertThat(heading("1 bottle is set aside for you")).isVisible();
+        assertThat(customer.login().get("/api/orders").body().get("content")).hasSize(1);
     }
 
     @Test
-    void an_order_that_ended_with_all_its_bottles_refunded_has_a_page(Page page) {
-        logIn(page);
-        shop.orders.get("CANCELLED").put("lines", List.of());
+    void an_order_that_ended_with_all_its_bottles_refunded_has_a_page() {
+        var wine = addWine(2);
+        var order = logIn().buy(wine, 2);
+        merchant.post(
+                order.path() + "/refunds",
+                Map.of("lines", List.of(wine.line(2)), "reason", "Broken", "restock", false));
 
-        page.navigate(address + "/orders/CANCELLED");
+        open(order.awaitStatus("CANCELLED"));
 
-        assertThat(heading(page, "Order cancelled")).isVisible();
+        assertThat(heading("We had to cancel your order")).isVisible();
     }
 
     @Test
     @Tag("smoke")
-    void a_reload_while_paying_pays_once(Page page) {
-        logIn(page);
-        page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_slow");
-        assertThat(heading(page, "Processing your payment")).isVisible();
+    void a_reload_while_paying_pays_once() {
+        var order = logInWithUnpaidOrder();
+        long captured = shop.ledger().captured();
+        // The shop gets the payment, and its answer never reaches the page.
+        page.route("**/payment", ShoppingTest::forward, new Page.RouteOptions().setTimes(1));
+        open(pageOf(order) + "?paymentKey=tok_ok");
+        assertThat(heading("Processing your payment")).isVisible();
 
+        page.waitForCondition(() -> !order.status().equals("NOTPAYED"));
         page.reload();
-        shop.slowPaymentsEnd.complete(true);
 
-        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
-        assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
+        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(page).hasURL(address + pageOf(order));
         assertThat(page.getByText("You paid 450,000 won.")).hasCount(1);
+        assertThat(shop.ledger().captured() - captured).isEqualTo(450_000);
     }
 
     @Test
-    void a_payment_that_waits_for_another_one_of_its_box_is_not_shown_as_an_outage(Page page) {
-        logIn(page);
+    void a_payment_that_waits_for_another_one_of_its_box_is_not_shown_as_an_outage() {
+        var order = logInWithUnpaidOrder();
         List<Route> attempts = new ArrayList<>();
         page.route("**/payment", attempts::add);
-        page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_ok");
+        open(pageOf(order) + "?paymentKey=tok_ok");
         page.waitForCondition(() -> attempts.size() == 1);
-        assertThat(link(page, "Kim Seoyeon")).isVisible();
+        assertThat(link("Customer")).isVisible();
 
         attempts.getFirst()
                 .fulfill(
@@ -198,275 +200,281 @@ class StorefrontIT {
                                         """));
         page.waitForCondition(() -> attempts.size() == 2);
 
-        assertThat(heading(page, "Processing your payment")).isVisible();
+        assertThat(heading("Processing your payment")).isVisible();
         assertThat(page.getByText("We have lost the connection")).isHidden();
         attempts.getLast().resume();
-        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
+        assertThat(heading("Paid. We are preparing your order")).isVisible();
     }
 
     @Test
-    void a_declined_card_costs_nothing_and_another_one_can_be_tried(Page page) {
-        logIn(page);
+    void a_declined_card_costs_nothing_and_another_one_can_be_tried() {
+        var order = logInWithUnpaidOrder();
 
-        page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_declined");
+        open(pageOf(order) + "?paymentKey=tok_declined");
 
-        assertThat(heading(page, "Your card was declined. Your bottles are still set aside"))
-                .isVisible();
+        assertThat(heading("Your card was declined. Your bottles are still set aside")).isVisible();
         assertThat(page.getByText("You have not been charged.")).isVisible();
-        assertThat(button(page, "Pay 450,000 won")).isVisible();
+        assertThat(button("Pay 450,000 won")).isVisible();
     }
 
     @Test
-    void a_payment_that_was_confirmed_before_the_browser_came_back_is_shown_as_paid(Page page) {
-        logIn(page);
+    void a_payment_that_was_confirmed_before_the_browser_came_back_is_shown_as_paid() {
+        var order = logInWithUnpaidOrder().pay();
 
-        page.navigate(
-                address + "/orders/" + FakeShop.UNPAID + "?paymentKey=pay_reported&amount=450000");
+        open(pageOf(order) + "?paymentKey=tok_ok&amount=450000");
 
-        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
-        assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
+        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(page).hasURL(address + pageOf(order));
         assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
     }
 
     @Test
-    void a_price_that_has_risen_since_the_order_is_told(Page page) {
-        logIn(page);
-        var line =
-                Map.of(
-                        "productId",
-                        FakeShop.ALMAVIVA,
-                        "unitPrice",
-                        250_000,
-                        "quantity",
-                        2,
-                        "amount",
-                        500_000,
-                        "discount",
-                        0,
-                        "shownPrice",
-                        240_000);
-        shop.orders.get(FakeShop.UNPAID).put("lines", List.of(line));
+    void a_price_that_has_risen_since_the_order_is_told() {
+        var wine = addWine(2);
+        var line = with(wine.line(2), Map.of("shownPrice", 240_000));
+        var order = logIn().order(wine, 2, Map.of("lines", List.of(line)));
 
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+        open(order);
 
         assertThat(page.getByText("The price has risen since you ordered. It was 240,000 won."))
                 .isVisible();
     }
 
     @Test
-    void more_time_to_pay_is_offered_before_the_time_is_over(Page page) {
-        logIn(page);
-        var order = shop.orders.get(FakeShop.UNPAID);
-        order.put("paymentDueAt", Instant.now().plusSeconds(50).toString());
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
-        assertThat(heading(page, "Less than a minute left")).isVisible();
+    void more_time_to_pay_is_offered_before_the_time_is_over() {
+        var order = logInWithUnpaidOrder();
+        shop.advanceClockTo(order.paymentDueAt().minusSeconds(50));
+        open(order);
+        assertThat(heading("Less than a minute left")).isVisible();
 
-        press(button(page, "I need more time"), "Enter");
+        press(button("I need more time"), "Enter");
 
-        assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
-        assertThat(button(page, "I need more time")).isHidden();
+        assertThat(heading("2 bottles are set aside for you")).isVisible();
+        assertThat(button("I need more time")).isHidden();
         assertThat(page.getByText("Pay 450,000 won by")).hasCount(1);
     }
 
     @Test
-    void a_long_time_to_pay_is_shown_in_words_and_with_its_day(Page page) {
-        logIn(page);
-        var due = Instant.now().plus(Duration.ofMinutes(30 * 60 + 30));
-        shop.orders.get(FakeShop.UNPAID).put("paymentDueAt", due.toString());
+    void a_long_time_to_pay_is_shown_in_words_and_with_its_day() {
+        var order = logInWithUnpaidOrder();
+        var due = shop.now().plus(Duration.ofMinutes(30 * 60 + 30));
+        merchant.login().put(order.path() + "/deadline", Map.of("until", due)).expect(200);
 
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+        open(order);
 
         assertThat(page.getByText("You have 30 hours left."))
                 .containsText(Pattern.compile("Pay by \\w+day,? \\d+ \\w+ \\d\\d:\\d\\d"));
     }
 
     @Test
-    void an_order_changes_without_a_reload(Page page) {
-        logIn(page);
-        page.navigate(address + "/orders/RESERVED");
+    void an_order_changes_without_a_reload() {
+        var wine = addWine(0);
+        shop.newShoppers(2).forEach(other -> other.reserve(wine));
+        var order = logIn().reserve(wine);
+        openAndConnect(pageOf(order));
         assertThat(page.getByText("3rd")).isVisible();
 
-        await().until(() -> shop.isListenedTo());
-        shop.change(shop.orders.get("RESERVED"), "NOTPAYED", null);
+        merchant.receive(wine, 3);
 
-        assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
+        assertThat(heading("1 bottle is set aside for you")).isVisible();
     }
 
     @Test
-    void the_clock_is_the_servers(Page page) {
+    void the_clock_is_the_servers() {
         page.addInitScript("const now = Date.now; Date.now = () => now() + 300_000;");
-        logIn(page);
+        var order = logInWithUnpaidOrder();
 
-        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+        open(order);
 
         assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("04:\\d\\d"));
     }
 
     @Test
-    void a_page_that_was_opened_early_enables_its_button_at_the_start(Page page) {
-        logIn(page);
-        shop.releases.add("soon", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(1));
-        page.navigate(address + "/events/soon");
-        assertThat(button(page, "Opens at")).hasAttribute("aria-disabled", "true");
+    void a_page_that_was_opened_early_enables_its_button_at_the_start() {
+        logIn();
+        var release = planRelease(MINUTE, Map.of());
+        page.clock().install();
+        open(release);
+        assertThat(button("Opens at")).hasAttribute("aria-disabled", "true");
 
-        shop.releases.startSoon("soon");
-        button(page, "Order one bottle").click();
+        advanceClocksTo(release.startsAt());
+        button("Order one bottle").click();
 
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
-        assertThat(shop.releases.requests).hasValueLessThan(5);
+        assertThat(heading(ADMITTED)).isVisible();
+        assertThat(merchant.read(release.path() + "/statistics").get("requests").asInt())
+                .isLessThan(5);
         page.reload();
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(heading(ADMITTED)).isVisible();
     }
 
     @Test
-    void a_customer_chooses_the_quantity_before_the_start_and_orders_it_with_one_click(Page page) {
-        logIn(page);
-        var event =
-                shop.releases.add(
-                        "three", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(1));
-        event.put("tiers", List.of(Map.of("opensAt", event.get("startsAt"), "perCustomer", 3)));
-        page.navigate(address + "/events/three");
+    void a_customer_chooses_the_quantity_before_the_start_and_orders_it_with_one_click() {
+        logIn();
+        var start = shop.now().plus(MINUTE).truncatedTo(ChronoUnit.SECONDS);
+        var tiers = List.of(Map.of("opensAt", start, "perCustomer", 3));
+        var release = merchant.planSale(addWine(60), 60, start, Map.of("tiers", tiers));
+        page.clock().install();
+        var sent = recordEntries();
+        open(release);
 
         page.locator("#quantity").fill("9");
         page.reload();
         assertThat(page.getByLabel("I will take fewer")).isChecked();
-        shop.releases.startSoon("three");
-        button(page, "Order 3 bottles").click();
+        advanceClocksTo(start);
+        button("Order 3 bottles").click();
 
-        assertThat(heading(page, "You came 17th. 3 bottles are set aside for you")).isVisible();
-        assertThat(shop.releases.wanted.get("three")).containsEntry("acceptsFewer", true);
+        assertThat(heading("You came 1st. 3 bottles are set aside for you")).isVisible();
+        assertThat(sent.getLast()).contains("\"acceptsFewer\":true");
     }
 
     @Test
-    void a_customer_who_has_paid_for_less_than_the_limit_can_order_more(Page page) {
-        logIn(page);
-        shop.releases
-                .add("more", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(-1))
-                .put("perCustomer", 3);
-        page.navigate(address + "/events/more");
-        button(page, "Order one bottle").click();
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
-        var order = (String) shop.releases.entries.get("more").get("orderId");
-        shop.change(shop.orders.get(order), "PREPARING", null);
+    void a_customer_who_has_paid_for_less_than_the_limit_can_order_more() {
+        var customer = logIn();
+        var release = openRelease(Map.of("perCustomer", 3));
+        var sent = recordEntries();
+        open(release);
+        button("Order one bottle").click();
+        assertThat(heading(ADMITTED)).isVisible();
+        customer.orderOf(customer.entryIn(release)).pay();
         page.reload();
 
-        button(page, "Order more").click();
+        button("Order more").click();
         page.locator("#quantity").fill("3");
         page.getByLabel("I will take fewer").uncheck();
-        button(page, "Order 2 bottles").click();
+        button("Order 2 bottles").click();
 
-        assertThat(heading(page, "You came 17th. 2 bottles are set aside for you")).isVisible();
-        assertThat(shop.releases.wanted.get("more")).containsEntry("acceptsFewer", false);
+        assertThat(heading("You came 2nd. 2 bottles are set aside for you")).isVisible();
+        assertThat(sent.getLast()).contains("\"acceptsFewer\":false");
     }
 
     @Test
-    void a_customer_saves_the_receipt_of_a_lot_and_leaves_the_lottery(Page page) {
-        logIn(page);
-        shop.releases
-                .add("left", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(5))
-                .put("safeguards", Map.of("lotteryWindow", "PT10M"));
-        page.navigate(address + "/events/left");
+    void a_customer_saves_the_receipt_of_a_lot_and_leaves_the_lottery() {
+        var customer = logIn();
+        var release = openLottery(60, Map.of());
+        open(release);
         assertThat(page.getByText("per customer, shared out by a draw.")).isVisible();
-        button(page, "Enter the draw").click();
+        button("Enter the draw").click();
         assertThat(page.getByText("You have entered for")).isVisible();
 
-        var saved = page.waitForDownload(button(page, "Save the receipt for your lot")::click);
-        button(page, "Leave the draw").click();
-        button(page, "Leave the draw").last().click();
+        var saved = page.waitForDownload(button("Save the receipt for your lot")::click);
+        button("Leave the draw").click();
+        button("Leave the draw").last().click();
 
         assertThat(saved.path()).content().startsWith("ey");
-        assertThat(button(page, "Enter the draw")).isVisible();
-        assertThat(shop.releases.entries).doesNotContainKey("left");
+        assertThat(button("Enter the draw")).isVisible();
+        customer.entryIn(release).expect(404);
     }
 
     @Test
-    void a_customer_who_lost_checks_the_lot_against_the_published_list(Page page) {
-        logIn(page);
+    void a_customer_who_lost_checks_the_lot_against_the_published_list() throws Exception {
+        var release = openLottery(1, Map.of());
+        var entrants = shop.newShoppers(3);
+        entrants.forEach(entrant -> entrant.enter(release).expect(202));
+        shop.advanceClockTo(release.startsAt());
+        var second =
+                eventually()
+                        .until(
+                                () ->
+                                        entrants.stream()
+                                                .filter(it ->
+                                                        it.entryIn(release)
+                                                                        .body()
+                                                                        .path("position")
+                                                                        .asInt(0)
+                                                                == 1)
+                                                .findAny(),
+                                Optional::isPresent);
+        merchant.post(release.path() + "/close", Map.of());
+        eventually()
+                .until(() ->
+                        shop.gateway().get(release.path() + "/admissions", null).status() == 200);
+        logIn(second.orElseThrow().login());
         List<String> asked = new ArrayList<>();
         page.onRequest(request -> asked.add(request.url()));
-        page.navigate(address + "/events/closed");
+        open(release);
         assertThat(page.getByLabel("Receipt")).isEmpty();
-        button(page, "Fill in my receipt").click();
+        button("Fill in my receipt").click();
         assertThat(page.getByLabel("Receipt")).not().isEmpty();
         assertThat(asked).filteredOn(it -> it.endsWith("/entries/me")).hasSize(1);
 
-        button(page, "Check").click();
+        button("Check").click();
         assertThat(page.getByText("Correct. Your lot came 2nd of the 3 in its draw.")).isVisible();
 
-        page.getByLabel("Receipt").fill(FakeReleases.lotReceipt("closed", "a-dropped-customer"));
-        button(page, "Check").click();
-        assertThat(page.getByText("Your place in the list does not match")).isVisible();
+        var receipt = page.getByLabel("Receipt").inputValue();
+        checkReceipt(
+                signedWith("sub", "a-dropped-customer", receipt),
+                "Your place in the list does not match");
     }
 
     @Test
-    void a_customer_queues_for_several_bottles_of_a_sold_out_wine(Page page) {
-        shop.orders.remove("RESERVED");
-        shop.subscribed.clear();
-        logIn(page);
-        page.navigate(address + "/products/" + FakeShop.SOLD_OUT);
+    void a_customer_queues_for_several_bottles_of_a_sold_out_wine() {
+
+        logIn();
+        open(addWine(0));
         page.locator("#quantity").fill("4");
 
-        var order = page.waitForRequest("**/api/orders", button(page, "Join the queue")::click);
+        var order = page.waitForRequest("**/api/orders", button("Join the queue")::click);
 
         assertThat(order.postData()).contains("\"quantity\":4", "RESERVE");
     }
 
     @Test
-    void a_customer_gives_a_coupon_back(Page page) {
-        logIn(page);
-        page.navigate(address + "/coupons");
+    void a_customer_gives_a_coupon_back() {
+        var customer = logIn();
+        giveCoupon(customer, 0);
+        open("/coupons");
 
-        button(page, "Give back").click();
-        button(page, "Give back").last().click();
+        button("Give back").click();
+        button("Give back").last().click();
 
-        assertThat(button(page, "Get this coupon")).hasCount(2);
-        assertThat(shop.coupons).isEmpty();
+        assertThat(button("Get this coupon")).isVisible();
+        assertThat(customer.login().get("/api/coupons").body().get("content")).isEmpty();
     }
 
     @Test
-    void a_customer_enters_a_lottery_and_gets_its_result_without_another_click(Page page) {
-        logIn(page);
-        shop.releases
-                .add("drawn", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(2))
-                .put("safeguards", Map.of("lotteryWindow", "PT10M", "boughtBefore", true));
-        page.navigate(address + "/events/drawn");
+    void a_customer_enters_a_lottery_and_gets_its_result_without_another_click() {
+        logIn().buy(addWine(1), 1);
+        var release = openLottery(60, Map.of("boughtBefore", true));
+        page.clock().install();
+        open(release);
         assertThat(page.getByText("Only for customers who have bought from us before."))
                 .isVisible();
 
-        button(page, "Enter the draw").click();
+        button("Enter the draw").click();
 
-        assertThat(heading(page, "You are in the draw")).isVisible();
-        shop.releases.startSoon("drawn");
+        assertThat(heading("You are in the draw")).isVisible();
         page.reload();
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(heading("You are in the draw")).isVisible();
+        advanceClocksTo(release.startsAt());
+        assertThat(heading(ADMITTED)).isVisible();
     }
 
     @Test
-    void a_connected_page_follows_a_release_and_wins_without_a_request(Page page) {
-        logInWithForm(page, address);
+    void a_connected_page_follows_a_release_and_wins_without_a_request() {
+        var release = openRelease(Map.of());
+        logInWithForm(shop.newShopper().login());
         page.navigate("about:blank");
-        await().until(() -> !shop.isListenedTo());
         List<String> requests = new CopyOnWriteArrayList<>();
         page.onRequest(request -> requests.add(request.url()));
-        page.navigate(address + "/events/open");
-        page.waitForCondition(shop::isListenedTo);
+        openAndConnect(pageOf(release));
 
-        shop.releases.events.get("open").put("remaining", 12);
-        assertThat(page.locator(".stock b")).hasText("12");
-        button(page, "Order one bottle").click();
+        shop.newShopper().enter(release).expect(201);
+        assertThat(page.locator(".stock b")).hasText("59");
+        button("Order one bottle").click();
 
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(heading("You came 2nd. One bottle is set aside for you")).isVisible();
         assertThat(requests)
                 .noneMatch(url -> url.contains("/api/") && !url.contains("/api/addresses"));
     }
 
     @Test
-    void a_page_that_cannot_connect_polls_obeys_retry_after_and_enters_with_a_request(Page page) {
-        logIn(page);
+    void a_page_that_cannot_connect_polls_obeys_retry_after_and_enters_with_a_request() {
+        logIn();
+        var release = openRelease(Map.of());
         page.routeWebSocket("**/live", WebSocketRoute::close);
         List<Instant> polls = new CopyOnWriteArrayList<>();
         page.route(
-                "**/api/events/open",
+                "**" + release.path(),
                 route -> {
                     polls.add(Instant.now());
                     assertThat(route.request().headers()).containsEntry("priority", "u=7");
@@ -479,194 +487,221 @@ class StorefrontIT {
                         route.resume();
                     }
                 });
-        page.navigate(address + "/events/open");
+        open(release);
 
-        shop.releases.events.get("open").put("remaining", 12);
-        assertThat(page.locator(".stock b")).hasText("12");
-        page.unroute("**/api/events/open");
-        button(page, "Order one bottle").click();
+        shop.newShopper().enter(release).expect(201);
+        assertThat(page.locator(".stock b")).hasText("59");
+        page.unroute("**" + release.path());
+        button("Order one bottle").click();
 
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(heading("You came 2nd. One bottle is set aside for you")).isVisible();
         assertThat(Duration.between(polls.get(0), polls.get(1)))
                 .isGreaterThan(Duration.ofSeconds(3));
     }
 
     @Test
-    void a_release_that_was_called_off_shows_the_merchants_words(Page page) {
-        shop.releases.events.get("open").putAll(Map.of("status", "CLOSED", "calledOff", "Corked."));
+    void a_release_that_was_called_off_shows_the_merchants_words() {
+        var release = openRelease(Map.of());
+        merchant.post(release.path() + "/cancellation", Map.of("message", "Corked."));
 
-        page.navigate(address + "/events/open");
+        open(release);
 
-        assertThat(heading(page, "This release has been called off")).isVisible();
+        assertThat(heading("This release has been called off")).isVisible();
         assertThat(page.getByText("Corked.")).isVisible();
     }
 
     @Test
-    void a_customer_wishes_for_more_bottles_and_takes_the_wish_back(Page page) {
-        logIn(page);
-        page.navigate(address + "/events/open");
-        button(page, "Order one bottle").click();
+    void a_customer_wishes_for_more_bottles_and_takes_the_wish_back() {
+        var customer = logIn();
+        var release = openRelease(Map.of());
+        open(release);
+        button("Order one bottle").click();
         // The order's panel grows when the order is accepted, which moves the form under a click.
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(heading(ADMITTED)).isVisible();
 
         page.getByText("Would you like more bottles?").click();
         page.getByLabel("Extra bottles").fill("3");
-        button(page, "Send request").click();
+        button("Send request").click();
 
         assertThat(page.getByText("You have asked for 3 more.")).isVisible();
-        assertThat(shop.releases.wishes).containsEntry("open", 3);
-        button(page, "Withdraw request").click();
+        assertThat(
+                        customer.login()
+                                .get(release.path() + "/wishes/me")
+                                .body()
+                                .get("quantity")
+                                .asInt())
+                .isEqualTo(3);
+        button("Withdraw request").click();
         assertThat(page.getByText("Would you like more bottles?")).isVisible();
     }
 
     @Test
-    void a_release_counts_down_to_the_opening_of_the_customers_own_tier(Page page) {
-        logIn(page);
-        var event =
-                shop.releases.add("vip", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(-1));
-        event.put(
-                "tiers",
+    void a_release_counts_down_to_the_opening_of_the_customers_own_tier() {
+        logIn();
+        var start = shop.now().truncatedTo(ChronoUnit.SECONDS);
+        var tiers =
                 List.of(
-                        Map.of("grade", "VIP", "opensAt", event.get("startsAt"), "quantity", 10),
-                        Map.of("opensAt", Instant.now().plusSeconds(300).toString())));
+                        Map.of("grade", "VIP", "opensAt", start, "quantity", 10),
+                        Map.of("opensAt", start.plusSeconds(300)));
+        var release = merchant.planSale(addWine(60), 60, start, Map.of("tiers", tiers));
+        merchant.awaitStatus(release, "OPEN");
 
-        page.navigate(address + "/events/vip");
+        open(release);
 
         assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("04:\\d\\d"));
-        assertThat(button(page, "Opens at")).hasAttribute("aria-disabled", "true");
+        assertThat(button("Opens at")).hasAttribute("aria-disabled", "true");
         assertThat(page.getByText("VIP customers from")).isVisible();
     }
 
     @Test
-    void the_waiting_room_admits_without_a_click(Page page) {
-        logIn(page);
-        shop.releases.waitingRoom.set(Integer.MAX_VALUE);
-        page.navigate(address + "/events/open");
+    void the_waiting_room_admits_without_a_click() {
+        logIn();
+        var crowd = shop.newShoppers(20);
+        var release = openRelease(Map.of("arrivalsPerSecond", 1));
+        page.clock().install();
+        open(release);
+        assertThat(button("Order one bottle")).isVisible();
+        atOnce(crowd, other -> other.enter(release).expect(201, 202));
 
-        button(page, "Order one bottle").click();
+        button("Order one bottle").click();
 
-        assertThat(page.getByText("312th")).isVisible();
-        shop.releases.waitingRoom.set(0);
-        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(heading("It is very busy")).isVisible();
+        assertThat(page.locator(".status-panel .number"))
+                .hasText(Pattern.compile("\\d+(st|nd|rd|th)"));
+        advanceClocks(Duration.ofSeconds(crowd.size() + 1));
+        assertThat(heading("One bottle is set aside for you")).isVisible();
     }
 
     @Test
-    void the_position_in_the_queue_is_updated(Page page) {
-        logIn(page);
-        page.navigate(address + "/events/sold-out");
-        button(page, "Join the queue in 31st place").click();
-        assertThat(page.getByText("7th")).isVisible();
+    void the_position_in_the_queue_is_updated() {
+        logIn();
+        var ahead = shop.newShopper();
+        var release = soldOutRelease(List.of(ahead));
+        openAndConnect(pageOf(release));
+        button("Join the queue in 2nd place").click();
+        assertThat(position()).hasText("2nd");
 
-        await().until(() -> shop.isListenedTo());
-        shop.say(Map.of("type", "queue", "id", "sold-out", "status", "WAITING", "position", 3));
+        ahead.login().delete(release.path() + "/entries/me").expect(204);
 
-        assertThat(page.getByText("3rd")).isVisible();
+        assertThat(position()).hasText("1st");
     }
 
     @Test
-    void a_page_that_was_offline_shows_the_present_position(Page page) {
-        logIn(page);
-        page.navigate(address + "/events/sold-out");
-        button(page, "Join the queue in 31st place").click();
-        assertThat(page.getByText("7th")).isVisible();
+    void a_page_that_was_offline_shows_the_present_position() {
+        logIn();
+        var ahead = shop.newShopper();
+        var release = soldOutRelease(List.of(ahead));
+
+        open(release);
+        button("Join the queue in 2nd place").click();
+        assertThat(position()).hasText("2nd");
         page.context().setOffline(true);
-        shop.releases.entries.put("sold-out", Map.of("outcome", "WAITING", "position", 2));
+        ahead.login().delete(release.path() + "/entries/me").expect(204);
 
         page.context().setOffline(false);
 
-        assertThat(page.getByText("2nd")).isVisible();
+        assertThat(position()).hasText("1st");
     }
 
     @Test
-    void a_customer_can_leave_the_queue(Page page) {
-        logIn(page);
-        page.navigate(address + "/events/sold-out");
-        button(page, "Join the queue in 31st place").click();
+    void a_customer_can_leave_the_queue() {
+        var customer = logIn();
+        var release = soldOutRelease(List.of());
+        open(release);
+        button("Join the queue in 1st place").click();
 
-        button(page, "Leave the queue").click();
-        button(page, "Stay in the queue").click();
-        assertThat(page.getByText("7th")).isVisible();
-        button(page, "Leave the queue").click();
-        button(page, "Leave the queue").last().click();
+        button("Leave the queue").click();
+        button("Stay in the queue").click();
+        assertThat(position()).hasText("1st");
+        button("Leave the queue").click();
+        button("Leave the queue").last().click();
 
-        assertThat(button(page, "Join the queue in 31st place")).isVisible();
-        assertThat(shop.releases.entries).doesNotContainKey("sold-out");
+        assertThat(button("Join the queue in 1st place")).isVisible();
+        customer.entryIn(release).expect(404);
     }
 
     @Test
-    void the_basket_takes_a_coupons_code_and_has_the_notice_for_minors(Page page) {
-        logIn(page);
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        button(page, "Add to basket").click();
+    void the_basket_takes_a_coupons_code_and_has_the_notice_for_minors() {
+        var code = giveCoupon(logIn(), 300_000);
+        open(addWine(7));
+        button("Add to basket").click();
         var minors = page.getByText("If you are legally a minor");
         assertThat(minors).isHidden();
-        link(page, "Go to basket").click();
+        link("Go to basket").click();
         assertThat(minors).isVisible();
 
         page.getByLabel("Coupon code").fill("AAAA-AAAA-AAAA-AAAA");
-        button(page, "Apply").click();
+        button("Apply").click();
         assertThat(page.getByText("We could not find this code")).isVisible();
-        page.getByLabel("Coupon code").fill("7k2m 9qxd4hta-pw63");
-        button(page, "Apply").click();
+        page.getByLabel("Coupon code")
+                .fill(code.toLowerCase(Locale.ROOT).replaceFirst("-", " ").replaceFirst("-", ""));
+        button("Apply").click();
         assertThat(page.getByText("for orders of 300,000 won or more")).isVisible();
-        button(page, "One more").click();
+        button("One more").click();
         assertThat(page.getByText("The coupon has been applied.")).isVisible();
-        button(page, "Order for 450,000 won").click();
+        button("Order for 450,000 won").click();
 
         page.waitForURL(Pattern.compile("/orders/"));
         assertThat(minors).isVisible();
     }
 
     @Test
-    void a_customer_can_leave_the_queue_for_a_coupon(Page page) {
-        logIn(page);
-        page.navigate(address + "/coupons");
-        button(page, "Get this coupon").click();
-        assertThat(page.getByText("42nd in the queue")).isVisible();
+    void a_customer_can_leave_the_queue_for_a_coupon() {
+        var customer = logIn();
+        var campaign = merchant.startCampaign(1, 50_000, Map.of());
+        var first = shop.newShopper();
+        eventually().until(() -> first.claim(campaign).body().has("couponCode"));
+        open("/coupons");
+        button("Join the queue in 1st place").click();
+        assertThat(page.getByText("1st in the queue")).isVisible();
 
-        button(page, "Leave the queue").click();
-        button(page, "Leave the queue").last().click();
+        button("Leave the queue").click();
+        button("Leave the queue").last().click();
 
-        assertThat(button(page, "Get this coupon")).isVisible();
-        assertThat(shop.claims).isEmpty();
+        assertThat(button("Join the queue in 1st place")).isVisible();
+        customer.login().get("/api/coupon-campaigns/" + campaign + "/claims/me").expect(404);
     }
 
     @Test
-    void a_receipt_is_checked_against_the_published_log(Page page) {
-        page.navigate(address + "/events/closed");
-        var receipt = FakeReleases.receipt("closed", 17);
+    void a_receipt_is_checked_against_the_published_log() throws Exception {
+        var release = openRelease(Map.of());
+        var receipts =
+                shop.newShoppers(3).stream()
+                        .map(winner ->
+                                winner.enter(release).expect(201).body().get("receipt").asString())
+                        .toList();
+        merchant.post(release.path() + "/close", Map.of());
+        var log = release.path() + "/admissions";
+        eventually().until(() -> shop.gateway().get(log, null).status() == 200);
+        var receipt = receipts.getLast();
+        open(release);
 
-        page.getByLabel("Receipt").fill(receipt);
-        button(page, "Check").click();
-        assertThat(page.getByText("Correct. You came 17th, and no one jumped the queue."))
-                .isVisible();
+        checkReceipt(receipt, "Correct. You came 3rd, and no one jumped the queue.");
 
-        page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 16));
-        button(page, "Check").click();
-        assertThat(page.getByText("Your place in the list does not match")).isVisible();
+        checkReceipt(signedWith("number", 2, receipt), "Your place in the list does not match");
 
-        page.getByLabel("Receipt").fill(receipt);
-        button(page, "Check").click();
-        assertThat(page.getByText("Correct.")).isVisible();
-        page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 17, 2));
-        button(page, "Check").click();
-        assertThat(page.getByText("Your place in the list does not match")).isVisible();
+        checkReceipt(receipt, "Correct.");
+        checkReceipt(signedWith("units", 2, receipt), "Your place in the list does not match");
 
-        page.evaluate("localStorage.setItem('lottery:closed', 'what this browser saw earlier')");
-        page.getByLabel("Receipt").fill(receipt);
-        button(page, "Check").click();
-        assertThat(page.getByText("The draw used a different secret")).isVisible();
+        page.evaluate(
+                "id => localStorage.setItem(`lottery:${id}`, 'what this browser saw earlier')",
+                release.id());
+        checkReceipt(receipt, "The draw used a different secret");
 
-        page.getByLabel("Receipt").fill(receipt.replace(".ey", ".fy"));
-        button(page, "Check").click();
-        assertThat(page.getByText("We did not sign this receipt.")).isVisible();
+        checkReceipt(receipt.replace(".ey", ".fy"), "We did not sign this receipt.");
     }
 
     @Test
-    void tabs_renew_the_login_once(Page page) {
-        logInWithForm(page, address);
+    void tabs_renew_the_login_once() {
+        logInWithForm(shop.newShopper().login());
         var other = page.context().newPage();
         other.navigate(address);
+        assertThat(other.locator("a[href='/orders']")).isVisible();
+        assertThat(page.locator("a[href='/orders']")).isVisible();
+        // The refresh is held back, so that the second tab wants one before the first has its
+        // answer.
+        List<Route> refreshes = new ArrayList<>();
+        page.context().route("**/api/session/refresh", refreshes::add);
         var expired =
                 new Cookie("session", "1").setUrl(address).setSameSite(SameSiteAttribute.STRICT);
         page.context().addCookies(List.of(expired));
@@ -674,57 +709,78 @@ class StorefrontIT {
         page.evaluate("document.querySelector('a[href=\"/orders\"]').click()");
         other.evaluate("document.querySelector('a[href=\"/orders\"]').click()");
 
-        assertThat(heading(page, "Kim Seoyeon")).isVisible();
-        assertThat(heading(other, "Kim Seoyeon")).isVisible();
-        assertThat(shop.refreshes).hasValue(1);
+        page.waitForCondition(() ->
+                (boolean)
+                        other.evaluate(
+                                "async () => (await navigator.locks.query()).pending.length > 0"));
+        page.waitForCondition(() -> !refreshes.isEmpty());
+        refreshes.getFirst().resume();
+
+        assertThat(heading("Customer")).isVisible();
+        assertThat(other.locator("h1")).containsText("Customer");
+        assertThat(refreshes).hasSize(1);
     }
 
     @Test
-    void a_member_with_a_second_factor_is_asked_for_the_code(Page page) {
-        shop.code = "123456";
-        page.navigate(address + "/login");
-        page.getByLabel("Email address").fill("kim@example.com");
-        page.getByLabel("Password").fill(FakeShop.PASSWORD);
-        button(page, "Sign in").click();
+    void a_member_with_a_second_factor_is_asked_for_the_code() throws InvalidKeyException {
+        var member = shop.newShopper().login();
+        var secret =
+                member.post("/api/users/me/second-factor", Map.of("password", member.password()))
+                        .expect(201)
+                        .body()
+                        .get("secret")
+                        .asString();
+        member.post(
+                        "/api/users/me/second-factor/confirmation",
+                        Map.of("code", codeOf(secret, shop.now())))
+                .expect(200);
+        open("/login");
+        fillInLogin(member);
+        button("Sign in").click();
 
-        page.getByLabel("Code", new Page.GetByLabelOptions().setExact(true)).fill("123456");
-        button(page, "Sign in").click();
+        // Each code works once, and the shop also accepts the next one.
+        page.getByLabel("Code", new Page.GetByLabelOptions().setExact(true))
+                .fill(codeOf(secret, shop.now().plusSeconds(30)));
+        button("Sign in").click();
 
         page.waitForURL(address + "/");
     }
 
     @Test
-    void a_member_saves_everything_that_the_shop_stores(Page page) throws IOException {
-        logIn(page);
-        page.navigate(address + "/account");
+    void a_member_saves_everything_that_the_shop_stores() throws IOException {
+        var customer = logIn();
+
+        customer.buy(addWine(1), 1);
+        customer.awaitMails("ORDER_PAID");
+        open("/account");
         page.getByText("Your data").click();
 
-        var file = page.waitForDownload(() -> button(page, "Download my data").click());
+        var file = page.waitForDownload(() -> button("Download my data").click());
 
         assertThat(Files.readString(file.path()))
                 .contains(
-                        "seoyeon@example.com",
+                        customer.login().email(),
                         "\"timeline\"",
                         "\"coupons\"",
                         "\"passkeys\"",
-                        "Thank you");
+                        "ORDER_PAID");
     }
 
     @Test
-    void a_link_cannot_send_a_customer_to_another_site_after_the_login(Page page) {
-        page.navigate(address + "/login?then=/.//evil.test");
-        page.getByLabel("Email address").fill("kim@example.com");
-        page.getByLabel("Password").fill(FakeShop.PASSWORD);
+    void a_link_cannot_send_a_customer_to_another_site_after_the_login() {
+        chooseEnglish();
+        open("/login?then=/.//evil.test");
+        fillInLogin(shop.newShopper().login());
 
-        button(page, "Sign in").click();
+        button("Sign in").click();
 
-        assertThat(heading(page, "Page not found")).isVisible();
+        assertThat(heading("Page not found")).isVisible();
         assertThat(page).hasURL(address + "//evil.test");
     }
 
     @Test
-    void scripts_can_read_no_token(Page page) {
-        logInWithForm(page, address);
+    void scripts_can_read_no_token() {
+        logInWithForm(shop.newShopper().login());
 
         assertThat(page.evaluate("document.cookie").toString()).matches("session=\\d+");
         assertThat(page.context().cookies())
@@ -733,102 +789,201 @@ class StorefrontIT {
     }
 
     @Test
-    void names_are_never_interpreted_as_html(Page page) {
+    void names_are_never_interpreted_as_html() {
         var name = "<img src=x onerror=alert(1)><script>alert(2)</script>";
-        shop.wines.get(FakeShop.ALMAVIVA).put("title", name);
+        var wine = addWine(7, Map.of("name", name));
 
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        open(wine);
 
-        assertThat(heading(page, name)).isVisible();
+        assertThat(heading(name)).isVisible();
     }
 
     @Test
-    void a_member_who_wants_to_leave_sees_what_is_still_to_come(Page page) {
-        logIn(page);
-        page.navigate(address + "/account");
+    void a_member_who_wants_to_leave_sees_what_is_still_to_come() {
+        var customer = logIn();
+        var paid = unpaidOrder(customer).pay();
+        var unpaid = unpaidOrder(customer);
+        open("/account");
 
         page.getByText("Delete account").first().click();
 
-        assertThat(page.locator("form a[href='/orders/PREPARING']")).isVisible();
-        assertThat(page.locator("form a[href='/orders/" + FakeShop.UNPAID + "']")).hasCount(0);
+        assertThat(page.locator("form a[href='" + pageOf(paid) + "']")).isVisible();
+        assertThat(page.locator("form a[href='" + pageOf(unpaid) + "']")).hasCount(0);
     }
 
     @Test
-    void a_wine_that_was_taken_off_sale_offers_neither_order_nor_queue(Page page) {
-        shop.wines.get(FakeShop.ALMAVIVA).putAll(Map.of("forSale", false, "available", 0));
+    void a_wine_that_was_taken_off_sale_offers_neither_order_nor_queue() {
+        var wine = addWine(7, Map.of("forSale", false));
 
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        open(wine);
 
         assertThat(page.getByText("This wine is not for sale at the moment.")).isVisible();
-        assertThat(button(page, "Add to basket")).isHidden();
-        assertThat(button(page, "Join the queue")).isHidden();
+        assertThat(button("Add to basket")).isHidden();
+        assertThat(button("Join the queue")).isHidden();
     }
 
     @Test
-    void the_page_goes_on_by_itself_when_the_connection_is_back(Page page) {
-        page.navigate(address);
-        assertThat(heading(page, "17 wines")).isVisible();
+    void the_page_goes_on_by_itself_when_the_connection_is_back() {
+        var title = titleOf(addWine(7, Map.of("featured", true)));
+        open("/");
+        assertThat(page.locator("#wines")).isVisible();
         page.context().setOffline(true);
-        link(page, "Marchesi Antinori Tignanello 2020").click();
-        assertThat(heading(page, "The shop is unavailable right now")).isVisible();
+        link(title).click();
+        assertThat(heading("The shop is unavailable right now")).isVisible();
 
         page.context().setOffline(false);
 
-        assertThat(heading(page, "Marchesi Antinori Tignanello 2020")).isVisible();
+        assertThat(heading(title)).isVisible();
         assertThat(page.getByText("We have lost the connection to the shop.")).isHidden();
     }
 
     @Test
-    void a_page_that_could_not_be_downloaded_opens_when_the_connection_is_back(Page page) {
-        page.navigate(address);
-        assertThat(heading(page, "17 wines")).isVisible();
+    void a_page_that_could_not_be_downloaded_opens_when_the_connection_is_back() {
+        open("/");
+        assertThat(page.locator("#wines")).isVisible();
 
         page.context().setOffline(true);
-        link(page, "Sign in").click();
-        assertThat(heading(page, "The shop is unavailable right now")).isVisible();
+        link("Sign in").click();
+        assertThat(heading("The shop is unavailable right now")).isVisible();
         page.context().setOffline(false);
 
-        assertThat(heading(page, "Sign in")).isVisible();
+        assertThat(heading("Sign in")).isVisible();
     }
 
     @Test
-    void the_back_button_finds_the_search_again(Page page) {
-        page.navigate(address);
-        page.getByLabel("Search").fill("riesling");
-        assertThat(page).hasURL(Pattern.compile("q=riesling"));
-        assertThat(heading(page, "1 wine")).isVisible();
-        link(page, "Weingut Keller Riesling von der Fels 2022").click();
-        assertThat(heading(page, "Weingut Keller Riesling von der Fels 2022")).isFocused();
+    void the_back_button_finds_the_search_again() {
+        open("/");
+        page.getByLabel("Search").fill("keller");
+        assertThat(page).hasURL(Pattern.compile("q=keller"));
+        assertThat(heading("1 wine")).isVisible();
+        link("Weingut Keller Riesling von der Fels 2022").click();
+        assertThat(heading("Weingut Keller Riesling von der Fels 2022")).isFocused();
 
         page.goBack();
 
-        assertThat(heading(page, "1 wine")).isVisible();
-        assertThat(page.getByLabel("Search")).hasValue("riesling");
+        assertThat(heading("1 wine")).isVisible();
+        assertThat(page.getByLabel("Search")).hasValue("keller");
     }
 
-    /// Stands in for PortOne's script. The customer agrees to all at once, and the browser comes
-    /// back.
-    private static void openPortOneWindows(Page page) {
-        var script =
-                """
-                const PortOne = {
-                  requestPayment: async ({ redirectUrl, paymentId, totalAmount, storeId }) => {
-                    if (totalAmount === 450000 && storeId === "store-1")
-                      location.assign(`${redirectUrl}?paymentId=${paymentId}&paymentToken=tok_ok`);
-                  },
-                };\
-                """;
+    /// Returns the pages of wines, releases and orders in different states. The first is that of a
+    /// wine on the shelf.
+    private List<String> pagesWithIds(Shopper customer) {
+        var wine = addWine(133, LONG_TITLE);
+        var soldOut = addWine(0, LONG_TITLE);
+        customer.login().put(soldOut.path() + "/restock-subscription", Map.of()).expect(204);
+        var inRelease = addWine(1, LONG_TITLE);
+        var gone = merchant.openSale(inRelease, 1, Map.of("waitingLine", true));
+        shop.newShoppers(2).forEach(other -> other.enter(gone).expect(201, 202));
+        var before = merchant.planSale(wine, 60, shop.now().plus(Duration.ofHours(54)), Map.of());
+        var open = merchant.openSale(wine, 60, Map.of());
+        var closed = merchant.openSale(wine, 1, Map.of());
+        var preparing = customer.orderOf(customer.enter(closed)).pay();
+        merchant.post(closed.path() + "/close", Map.of());
+        var ready = customer.buy(wine, 2);
+        merchant.post(ready.path() + "/readiness", Map.of());
+        var unpaid = customer.order(wine, 2).awaitStatus("NOTPAYED");
+        // The pages take longer than the usual time to pay on a slow machine.
+        merchant.login()
+                .put(
+                        unpaid.path() + "/deadline",
+                        Map.of("until", shop.now().plus(Duration.ofHours(1))))
+                .expect(200);
+        usePortOne();
+        return List.of(
+                pageOf(wine),
+                pageOf(soldOut),
+                pageOf(inRelease),
+                pageOf(before),
+                pageOf(open),
+                pageOf(gone),
+                pageOf(closed),
+                pageOf(unpaid),
+                pageOf(preparing),
+                pageOf(ready),
+                "/pay/" + unpaid.id());
+    }
+
+    /// Makes the pages pay as in a shop with PortOne, whose script has to be on a page of the shop.
+    private void usePortOne() {
+        payOnTheShopsPage(
+                Map.of("provider", "PORTONE", "storeId", "store-1", "paymentId", "order1"));
+        serveScript("https://cdn.portone.io/**", "window.PortOne = {};");
+    }
+
+    /// Logs the browser in, and returns an order of that customer which can be paid.
+    private Order logInWithUnpaidOrder() {
+        return unpaidOrder(logIn());
+    }
+
+    /// Opens a release whose only bottle is gone, and for which these customers are queued.
+    private Sale soldOutRelease(List<Shopper> queued) {
+        var release = merchant.openSale(addWine(1), 1, Map.of("waitingLine", true));
+        shop.newShopper().enter(release).expect(201);
+        queued.forEach(customer -> customer.enter(release).expect(202));
+        merchant.awaitStatus(release, "SOLD_OUT");
+        return release;
+    }
+
+    /// Plans a release that starts in two minutes, and returns when its lottery takes entries.
+    private Sale openLottery(int bottles, Map<String, ?> safeguards) {
+        var terms = Map.of("safeguards", with(safeguards, Map.of("lotteryWindow", "PT10M")));
+        var release =
+                merchant.planSale(
+                        addWine(bottles), bottles, shop.now().plus(MINUTE.multipliedBy(2)), terms);
+        eventually().until(() -> merchant.read(release.path()).hasNonNull("lotteryHash"));
+        return release;
+    }
+
+    private void advanceClocksTo(Instant time) {
+        advanceClocks(Duration.between(shop.now(), time));
+    }
+
+    private void checkReceipt(String receipt, String verdict) {
+        page.getByLabel("Receipt").fill(receipt);
+        button("Check").click();
+        assertThat(page.getByText(verdict)).isVisible();
+    }
+
+    /// Returns a receipt with another claim, as a shop would sign it that leaves a customer out of
+    /// its published list. The browser gets the key among those of the shop.
+    private String signedWith(String claim, Object value, String receipt) throws Exception {
+        var key = new ECKeyGenerator(Curve.P_256).keyID("of-the-test").generate();
+        page.unroute("**/receipt-keys");
         page.route(
-                "https://cdn.portone.io/**",
+                "**/receipt-keys",
                 route ->
-                        route.fulfill(
-                                new Route.FulfillOptions()
-                                        .setContentType("text/javascript")
-                                        .setBody(script)));
+                        changeAnswer(
+                                route,
+                                keys ->
+                                        keys.withArray("keys")
+                                                .add(json(key.toPublicJWK().toJSONObject()))));
+        var claims = JWSObject.parse(receipt).getPayload().toJSONObject();
+        claims.put(claim, value);
+        var header = new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build();
+        var changed = new JWSObject(header, new Payload(claims));
+        changed.sign(new ECDSASigner(key));
+        return changed.serialize();
     }
 
-    private void logIn(Page page) {
-        logIn(page, address);
+    private void fillInLogin(Login login) {
+        page.getByLabel("Email address").fill(login.email());
+        page.getByLabel("Password").fill(login.password());
+    }
+
+    /// Without a choice, the pages would change to the language of the account after a login.
+    private void chooseEnglish() {
+        page.addInitScript("localStorage.setItem('language', 'en')");
+    }
+
+    private Locator position() {
+        return page.locator(".status-panel .number");
+    }
+
+    /// Returns the code that an authenticator app shows at a time.
+    private static String codeOf(String secret, Instant time) throws InvalidKeyException {
+        var codes = new TimeBasedOneTimePasswordGenerator();
+        var key = new SecretKeySpec(new Base32().decode(secret), codes.getAlgorithm());
+        return codes.generateOneTimePasswordString(key, time);
     }
 
     /// Leaves the cookies and the stored values of a login, and ends on an empty document. This
@@ -875,11 +1030,6 @@ class StorefrontIT {
         button(page, "Add to basket").click();
         link(page, "Go to basket").click();
         assertThat(heading(page, "Basket")).isVisible();
-    }
-
-    static void press(Locator locator, String key) {
-        locator.focus();
-        locator.page().keyboard().press(key);
     }
 
     static Locator heading(Page page, String name) {

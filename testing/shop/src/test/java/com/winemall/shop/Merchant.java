@@ -180,6 +180,10 @@ public final class Merchant {
     /// @param section its name in the answer of `GET /api/settings`
     public void changeSettings(String section, Consumer<ObjectNode> change) {
         var before = (ObjectNode) read("/api/settings").get("settings").get(section);
+        if (section.equals("languages") && before.get("offered").isEmpty()) {
+            // A new shop has chosen none, which cannot be saved again.
+            before.set("offered", read("/api/shop").get("languages"));
+        }
         var after = before.deepCopy();
         change.accept(after);
         save(section, after);

@@ -49,6 +49,7 @@ public @interface ShopTest {
         @Override
         public void afterEach(ExtensionContext context) {
             of(context).merchant().tidyUp();
+            of(context).caches().refreshGateway();
             assertThat(LoggedErrors.take()).as("errors in the logs of the services").isEmpty();
         }
     }

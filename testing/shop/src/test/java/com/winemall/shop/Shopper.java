@@ -28,13 +28,6 @@ public final class Shopper {
         return login;
     }
 
-    /// Lets the agency's simulator find the customer of age, and returns the customer with an
-    /// access token that says so.
-    public Shopper passAgeCheck() {
-        login.post("/api/users/me/identification", Map.of("token", "tok_adult")).expect(200);
-        return shop.shopper(login.email(), login.password());
-    }
-
     /// Orders bottles, and returns when the shop has decided about the order.
     public Order order(Wine wine, int bottles) {
         return order(wine, bottles, Map.of());

@@ -50,7 +50,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PossibleOrdersTest {
 
     private static final Path FILE =
-            project().resolve("testing/shop/src/test/resources/fake-shop/possible-orders.jsonl");
+            project().resolve("testing/shop/src/test/resources/possible-orders.jsonl");
 
     private static final JsonMapper JSON =
             JsonMapper.builder()
