@@ -1,122 +1,129 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.Console.action;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.pages.Console.openAction;
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Page;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.time.LocalDate;
+import com.winemall.shop.Login;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// The reminder of a release, and announcements.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class AnnouncementPagesIT {
-
-    private final FakeShop shop;
-    private final String address;
-
-    AnnouncementPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
-
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-    }
+class AnnouncementPagesIT extends ConsoleTest {
 
     @Test
-    void a_customer_sets_a_reminder_and_the_page_shows_it_without_asking(Page page) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/events/before");
+    void a_customer_sets_a_reminder_and_the_page_shows_it_without_asking() {
+        var release = planRelease(merchant.addWine(6), 6, Map.of());
+        var customer = logIn().login();
+        open("/events/" + release.id());
 
-        button(page, "Remind me").click();
-        assertThat(page.getByText("We will send one email to seoyeon@example.com")).isVisible();
-        assertThat(link(page, "Add to calendar")).isVisible();
-        assertThat(shop.announcements.reminders).containsExactly("before");
+        button("Remind me").click();
+        assertThat(page.getByText("We will send one email to " + customer.email())).isVisible();
+        assertThat(link("Add to calendar")).isVisible();
+        assertThat(remindersOf(customer)).containsExactly(release.id());
 
         List<String> requests = new CopyOnWriteArrayList<>();
         page.onRequest(request -> requests.add(request.url()));
         page.reload();
-        assertThat(button(page, "Reminder is set")).isVisible();
+        assertThat(button("Reminder is set")).isVisible();
         assertThat(requests).noneMatch(url -> url.contains("reminder"));
 
-        page.navigate(address + "/notices");
-        button(page, "Cancel the reminder").click();
-        assertThat(button(page, "Cancel the reminder")).hasCount(0);
-        assertThat(shop.announcements.reminders).isEmpty();
+        open("/notices");
+        button("Cancel the reminder").click();
+        assertThat(button("Cancel the reminder")).hasCount(0);
+        assertThat(remindersOf(customer)).isEmpty();
     }
 
     @Test
-    void the_merchant_writes_sees_tests_and_sends_an_announcement_of_a_release(Page page) {
-        shop.role = "ADMIN";
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/events/before");
-        assertThat(page.getByLabel("Link to the release")).hasValue(address + "/events/before");
+    void the_merchant_writes_sees_tests_and_sends_an_announcement_of_a_release() {
+        var subscriber = newCustomer("Kim Seoyeon").login();
+        subscriber.put("/api/users/me/advertising", Map.of("agreed", true)).expect(200);
+        var release = planRelease(merchant.addWine(60), 60, Map.of());
+        var tester = unique("tester") + "@example.com";
+        openAsAdministrator("/console/events/" + release.id());
+        assertThat(page.getByLabel("Link to the release"))
+                .hasValue(address + "/events/" + release.id());
 
-        link(page, "Write an announcement").click();
+        link("Write an announcement").click();
         page.getByLabel("Subject in English").fill("The 2019 is here");
         page.getByLabel("Your words in English").fill("Sixty bottles.");
-        button(page, "Next: see the email").click();
-        assertThat(page.frameLocator(".mail-preview").getByText("The mail"))
-                .hasCSS("margin-top", "8px");
-        action(page, "Test it in your own mailbox").click();
-        button(page, "Send a test").click();
+        button("Next: see the email").click();
+        var mail = page.frameLocator(".mail-preview");
+        assertThat(mail.locator("body")).containsText("Sixty bottles.");
+        // The policy of the pages would block the inline styles of the mail.
+        assertThat(mail.locator("body")).hasCSS("margin-top", "0px");
+        var test = openAction(page, "Test it in your own mailbox");
+        assertThat(test.getByLabel("Email address")).hasValue(merchant.login().email());
+        test.getByLabel("Email address").fill(tester);
+        button("Send a test").click();
         assertThat(page.getByText("The test is on its way.")).isVisible();
-        assertThat(shop.announcements.tests)
-                .containsExactly(Map.of("address", "seoyeon@example.com", "language", "EN"));
+        awaitMail(tester, "Sixty bottles.");
 
         page.getByLabel("Your words in English").fill("Fifty bottles.");
         assertThat(page.getByText("Save your changes before")).isVisible();
-        button(page, "Save").click();
-        page.getByLabel("Send it at").fill(LocalDate.now().plusDays(5) + "T12:00");
+        button("Save").click();
+        var late = release.startsAt().plus(Duration.ofMinutes(10));
+        page.getByLabel("Send it at").fill(typed(late));
         assertThat(
                         page.getByText("The last emails would arrive after the release has opened")
                                 .first())
                 .isVisible();
         page.getByLabel("Send it at").fill("");
-        assertThat(page.getByText("At 14 emails a second, sending takes about 12 minutes").first())
+        assertThat(
+                        page.getByText(
+                                        Pattern.compile(
+                                                "At \\d+ emails a second, sending takes about"))
+                                .first())
                 .isVisible();
-        button(page, "Send now").click();
-        page.locator("dialog[open] .danger").click();
+        button("Send now").click();
+        confirm();
 
-        assertThat(page.getByText("7,598")).isVisible();
-        assertThat(shop.announcements.announcements.values().iterator().next())
-                .containsEntry("eventId", "before")
-                .containsEntry(
-                        "message",
-                        Map.of("en", "Fifty bottles.", "ko", "한정 수량으로 준비한 와인을 소개해 드립니다."));
+        assertThat(page.locator(".stats dd").first()).hasText(Pattern.compile("^[1-9]"));
+        awaitMail(subscriber.email(), "Fifty bottles.");
+        var announcement = merchant.read("/api/announcements/" + idInAddress());
+        assertThat(announcement.get("eventId").asString()).isEqualTo(release.id());
+        assertThat(announcement.at("/message/ko").asString())
+                .isEqualTo("한정 수량으로 준비한 와인을 소개해 드립니다.");
     }
 
     @Test
-    void an_announcement_can_show_several_wines(Page page) {
-        shop.role = "ADMIN";
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/announcements");
+    void an_announcement_can_show_several_wines() {
+        var first = merchant.addWine(6);
+        var soldOut = merchant.addWine(0);
+        openAsAdministrator("/console/announcements");
 
-        page.locator("#productId").selectOption(FakeShop.ALMAVIVA);
-        button(page, "Add another wine").click();
-        page.locator("#productId").selectOption(FakeShop.SOLD_OUT);
+        choose(first);
+        button("Add another wine").click();
+        choose(soldOut);
         page.getByLabel("Subject in English").fill("New on the shelf");
         page.getByLabel("Your words in English").fill("Two of our favourites.");
-        button(page, "Next: see the email").click();
+        button("Next: see the email").click();
 
-        assertThat(button(page, "Send now")).isVisible();
-        assertThat(shop.announcements.announcements.values().iterator().next())
-                .containsEntry("productIds", List.of(FakeShop.ALMAVIVA, FakeShop.SOLD_OUT));
+        assertThat(button("Send now")).isVisible();
+        var wines = merchant.read("/api/announcements/" + idInAddress()).get("productIds");
+        assertThat(wines.valueStream().map(JsonNode::asString))
+                .containsExactly(first.id(), soldOut.id());
+    }
+
+    private static List<String> remindersOf(Login customer) {
+        return customer.get("/api/release-reminders")
+                .expect(200)
+                .body()
+                .findValuesAsString("eventId");
+    }
+
+    private void awaitMail(String email, String words) {
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.mailbox().to(email))
+                                .anyMatch(mail -> mail.text().contains(words)));
     }
 }

@@ -126,11 +126,14 @@ abstract class BrowserTest {
     /// @param role `CELLAR`, `SUPPORT` or `ADMIN`
     Login newStaff(String role) {
         var member = shop.newShopper().login();
-        var invited = merchant.post("/api/staff", Map.of("email", member.email(), "role", role));
-        merchant.afterTest(() ->
-                merchant.login()
-                        .delete("/api/staff/" + invited.get("id").asString())
-                        .expect(204, 404));
+        var path = "/api/staff/" + member.get("/api/users/me").body().get("id").asString();
+        merchant.afterTest(() -> merchant.login().delete(path).expect(204, 404));
+        return giveRole(member, role);
+    }
+
+    /// Invites a member to a role, and returns a login that has it.
+    Login giveRole(Login member, String role) {
+        merchant.post("/api/staff", Map.of("email", member.email(), "role", role));
         var link = awaitLink(member.email(), "/staff-invitation");
         var token = link.substring(link.indexOf("token=") + "token=".length());
         member.post("/api/staff/acceptances", Map.of("token", token)).expect(204);

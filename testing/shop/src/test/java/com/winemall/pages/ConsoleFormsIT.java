@@ -4,98 +4,81 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.pages.Console.action;
 import static com.winemall.pages.Console.openAction;
 import static com.winemall.pages.Console.tab;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-import static com.winemall.pages.StorefrontIT.logIn;
-
+import static com.winemall.shop.Stock.available;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.FilePayload;
-
-import org.junit.jupiter.api.AfterEach;
+import com.winemall.shop.Wine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /// What the console's forms say before and after they are sent.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class ConsoleFormsIT {
-
-    private final FakeShop shop;
-    private final String address;
-    private final List<String> addedWines = new ArrayList<>();
-
-    ConsoleFormsIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+class ConsoleFormsIT extends ConsoleTest {
 
     @BeforeEach
-    void open_the_console(Page page) {
-        shop.open();
-        shop.role = "ADMIN";
-        logIn(page, address);
-    }
-
-    @AfterEach
-    void remove_the_added_wines() {
-        addedWines.forEach(shop.wines::remove);
-    }
-
-    @AfterEach
-    void no_page_asked_for_more_than_its_reader_may_do() {
-        assertThat(shop.refused).isEmpty();
+    void log_in() {
+        logIn(merchant.login());
     }
 
     @Test
-    void the_report_of_sales_takes_a_period_and_leads_to_what_a_release_earned(Page page) {
-        shop.role = "SUPPORT";
-        logIn(page, address);
-        page.navigate(address + "/console/sales");
-        var wines = page.getByLabel("By wine").locator("tbody tr");
-        assertThat(wines).hasCount(10);
+    void the_report_of_sales_takes_a_period_and_leads_to_what_a_release_earned() {
+        var wines = addWines(12, 1);
+        var name = unique("Spring");
+        var terms = items(wines, _ -> 1);
+        terms.put("name", name);
+        var release = merchant.openSale(wines.getFirst(), 1, terms);
+        var buyer = shop.newShopper();
+        var entry = Map.of("items", wines.stream().map(wine -> wine.line(1)).toList());
+        ship(buyer.orderOf(buyer.login().post(release.path() + "/entries", entry)).pay());
+        buyer.login()
+                .delete("/api/users/me", Map.of("password", buyer.login().password()))
+                .expect(204);
+        var today = LocalDate.ofInstant(shop.now(), SHOP_ZONE);
+        // The report lists the releases of other tests, too.
+        alter(
+                "/api/reports/sales\\?from=.*",
+                report ->
+                        ((ArrayNode) report.get("sales"))
+                                .removeIf(it -> !it.at("/sale/name").asString().equals(name)));
+        openAs("SUPPORT", "/console/sales");
+
+        page.getByLabel("First day").fill(today.minusDays(1).toString());
+        page.getByLabel("Last day").fill(today.toString());
+        page.waitForResponse(
+                "**/api/reports/sales?from=%s&until=%s".formatted(today.minusDays(1), today),
+                page.locator(".period .primary")::click);
+        link(name).click();
+
+        assertThat(page.locator("h1")).hasText("What “" + name + "” earned");
+        var rows = page.getByLabel("By wine").locator("tbody tr");
+        assertThat(rows).hasCount(10);
         assertThat(page.getByText("Former customer")).isVisible();
-
-        button(page, "Show 2 more").click();
-        assertThat(wines).hasCount(12);
-        page.getByLabel("First day").fill("2026-03-01");
-        page.getByLabel("Last day").fill("2026-03-30");
-        var asked =
-                page.waitForRequest(
-                        "**/api/reports/**", () -> page.locator(".period .primary").click());
-        link(page, "Spring").click();
-
-        assertThat(asked.url()).endsWith("from=2026-03-01&until=2026-03-30");
-        assertThat(page.locator("h1")).hasText("What “Spring” earned");
+        button("Show 2 more").click();
+        assertThat(rows).hasCount(12);
     }
 
     @Test
-    void a_new_wine_is_shown_as_in_the_shop_while_it_is_typed(Page page) {
-        page.navigate(address + "/console/stock");
-        link(page, "Add a wine").click();
+    void a_new_wine_is_shown_as_in_the_shop_while_it_is_typed() {
+        open("/console/stock");
+        link("Add a wine").click();
         assertThat(tab(page, "Stock")).hasAttribute("aria-current", "true");
         var card = page.locator(".product-card");
         var blank = card.locator("img").getAttribute("src");
         assertThat(page.getByLabel("LWIN")).isHidden();
-        assertThat(page.locator("datalist option")).hasCount(3);
+        assertThat(page.locator("datalist option[value=Chile]")).isAttached();
 
         fill(
                 page.locator("main form"),
@@ -114,77 +97,92 @@ class ConsoleFormsIT {
                         Pattern.compile(
                                 "12 left\\s*Weingut Test Kabinett 2022\\s*Chile, Maipo\\s*40,000 won"));
         assertThat(card.locator("img")).not().hasAttribute("src", blank);
-        button(page, "Add wine").click();
-        assertThat(page).hasURL(address + "/console/stock/" + FakeCatalogue.ADDED);
+        button("Add wine").click();
+        var added = awaitAddedWine();
         assertThat(page.locator("main .notice"))
                 .hasText("“Weingut Test Kabinett 2022” is in the shop.");
-        assertThat(shop.catalogue.received.getFirst())
-                .containsAllEntriesOf(
-                        Map.of(
-                                "grapes",
-                                List.of("Riesling"),
-                                "vintage",
-                                2022,
-                                "bottleMl",
-                                750,
-                                "initialStock",
-                                12));
+        assertThat(valuesOf(added, "/grapes/0", "/vintage", "/bottleMl", "/available"))
+                .containsExactly("Riesling", "2022", "750", "12");
+        assertThat(added.get("grapes")).hasSize(1);
     }
 
     @Test
-    void the_next_vintage_is_a_copy_with_its_own_stock_that_need_not_be_on_sale(Page page) {
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+    void the_next_vintage_is_a_copy_with_its_own_stock_that_need_not_be_on_sale() {
+        var wine = merchant.addWine(1, Map.of("nameKo", "메를", "vintage", 2020));
+        open("/console/stock/" + wine.id());
 
-        link(page, "Next vintage").click();
+        link("Next vintage").click();
         page.getByLabel("Bottles on hand").fill("6");
         page.getByLabel("Publish it at once").uncheck();
-        button(page, "Add wine").click();
+        button("Add wine").click();
 
+        var added = awaitAddedWine();
         assertThat(page.locator("main .notice")).containsText("is not on sale yet");
-        assertThat(shop.catalogue.received.getFirst())
-                .containsAllEntriesOf(
-                        Map.of(
-                                "producer",
-                                "Viña Almaviva",
-                                "nameKo",
-                                "알마비바",
-                                "vintage",
-                                2021,
-                                "initialStock",
-                                6,
-                                "status",
-                                "DRAFT"));
+        assertThat(valuesOf(added, "/producer", "/nameKo", "/vintage", "/status"))
+                .containsExactly("Domaine Exemple", "메를", "2021", "DRAFT");
+        assertThat(
+                        merchant.read(new Wine(added.get("id").asString()).path() + "/stock")
+                                .get("onHand")
+                                .asInt())
+                .isEqualTo(6);
     }
 
     @Test
-    void all_drafts_are_selected_and_published_together(Page page) {
-        for (int i = 0; i < 120; i++) {
-            var draft = new HashMap<>(shop.wines.get(FakeShop.ALMAVIVA));
-            var id = new UUID(1, i).toString();
-            draft.putAll(Map.of("id", id, "status", "DRAFT", "forSale", false));
-            shop.wines.put(id, draft);
-            addedWines.add(id);
-        }
-        shop.wines.get(FakeShop.ALMAVIVA).put("status", "ARCHIVED");
-        page.navigate(address + "/console/stock?status=DRAFT");
+    void all_drafts_are_selected_and_published_together() {
+        var producer = unique("Maison");
+        var draft =
+                Map.of(
+                        "name",
+                        "Merlot",
+                        "producer",
+                        producer,
+                        "type",
+                        "RED",
+                        "country",
+                        "France",
+                        "price",
+                        Wine.PRICE,
+                        "initialStock",
+                        0,
+                        "status",
+                        "DRAFT");
+        // The page changes a hundred wines with each request.
+        var ids =
+                Stream.generate(() -> merchant.post("/api/products", draft).get("id").asString())
+                        .limit(101)
+                        .toList();
+        merchant.afterTest(() ->
+                merchant.login()
+                        .patch(
+                                "/api/products",
+                                Map.of("ids", ids, "change", Map.of("status", "ARCHIVED")))
+                        .expect(204));
+        merchant.addWine(0, Map.of("producer", producer, "status", "ARCHIVED"));
+        open("/console/stock?status=DRAFT&producer=" + producer);
 
-        button(page, "Select all on this page").click();
-        button(page, "Select all 120").click();
-        assertThat(page.locator(".selection")).containsText("120 wines selected");
+        button("Select all on this page").click();
+        button("Select all 101").click();
+        assertThat(page.locator(".selection")).containsText("101 wines selected");
         page.getByLabel("Choose a change").selectOption("publish");
-        button(page, "Apply").click();
+        button("Apply").click();
 
-        assertThat(page.locator("main .notice.success")).hasText("120 wines were changed.");
+        assertThat(page.locator("main .notice.success")).hasText("101 wines were changed.");
         assertThat(page.locator(".selectable")).hasCount(0);
-        assertThat(shop.wines.values())
-                .extracting(wine -> wine.get("status"))
-                .containsOnlyOnce("ARCHIVED")
-                .doesNotContain("DRAFT");
+        assertThat(
+                        Stream.of("DRAFT", "PUBLISHED", "ARCHIVED")
+                                .map(status ->
+                                        merchant.read(
+                                                "/api/products?producer="
+                                                        + producer
+                                                        + "&status="
+                                                        + status))
+                                .map(found -> found.at("/page/totalElements").asInt()))
+                .containsExactly(0, 101, 1);
     }
 
     @Test
-    void a_wine_gets_a_note_foods_and_scores_that_its_page_shows(Page page) {
-        page.navigate(address + "/console/new-wine?copy=" + FakeShop.ALMAVIVA);
+    void a_wine_gets_a_note_foods_and_scores_that_its_page_shows() {
+        open("/console/new-wine?copy=" + merchant.addWine(1, Map.of("vintage", 2020)).id());
         page.getByText("Tasting note, food and critics").click();
         fill(
                 page.locator("main form"),
@@ -196,120 +194,158 @@ class ConsoleFormsIT {
                 "score.1.critic=Jancis Robinson",
                 "score.1.outOf=20",
                 "score.1.points=17.5");
-        button(page, "Add wine").click();
-        link(page, "What customers see").click();
+        button("Add wine").click();
+        var added = awaitAddedWine();
+        link("What customers see").click();
 
         assertThat(page.locator(".facts")).containsText("Cassis.");
         assertThat(page.locator(".facts dd p"))
                 .hasText(new String[] {"95/100 James Suckling", "17.5/20 Jancis Robinson"});
-        assertThat(shop.catalogue.received.getFirst())
-                .containsEntry("pairings", List.of("Steak", "Lamb"));
+        assertThat(added.get("pairings").valueStream().map(JsonNode::asString))
+                .containsExactly("Steak", "Lamb");
     }
 
     @Test
-    void a_name_that_is_not_translated_gets_the_merchants_translation(Page page) {
-        page.navigate(address + "/console/translations");
+    void a_name_that_is_not_translated_gets_the_merchants_translation() {
+        merchant.addWine(1, Map.of("country", "Switzerland", "region", "Bielersee"));
+        merchant.afterTest(() ->
+                merchant.read("/api/products/terms/own")
+                        .findValuesAsString("id")
+                        .forEach(id ->
+                                merchant.login()
+                                        .delete("/api/products/terms/own/" + id)
+                                        .expect(204)));
+        open("/console/translations");
 
-        button(page, "Translate").click();
+        var translate = button(row("Bielersee"), "Translate");
+        translate.click();
         assertThat(page.getByLabel("In Hangul")).isFocused();
         page.getByLabel("In Hangul").fill("빌 호수");
-        button(page, "Save").click();
+        button("Save").click();
 
-        assertThat(page.getByText("of your wines are translated")).isVisible();
-        link(page, "Your translations").click();
-        assertThat(page.locator("tbody tr")).containsText("Bielersee빌 호수Regions");
+        assertThat(page.getByText("Saved: Bielersee, 빌 호수")).isVisible();
+        assertThat(translate).isHidden();
+        link("Your translations").click();
+        assertThat(row("Bielersee")).containsText("Bielersee빌 호수Regions");
     }
 
     @Test
-    void a_sale_at_the_counter_first_shows_the_paid_order_that_it_leaves_short(Page page) {
-        page.navigate(address + "/console/counter");
-        button(page, "Record a sale at the counter").click();
-        page.locator("#productId").selectOption(FakeShop.ALMAVIVA);
+    void a_sale_at_the_counter_first_shows_the_paid_order_that_it_leaves_short() {
+        var wine = merchant.addWine(2);
+        shop.newShopper().buy(wine, 1);
+        merchant.afterTest(() -> merchant.receive(wine, 1));
+        open("/console/counter");
+        button("Record a sale at the counter").click();
+        choose(wine);
         page.getByLabel("Quantity sold").fill("2");
 
-        button(page, "Show what changes").click();
+        button("Show what changes").click();
         assertThat(page.getByText("1 from a paid order")).isVisible();
-        assertThat(shop.till.recorded).isEmpty();
-        button(page, "Record the sale").click();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
+        button("Record the sale").click();
 
         assertThat(page.getByText("Paid orders lack 1 of this wine.")).isVisible();
-        assertThat(shop.till.recorded).singleElement().asString().contains("\"quantity\":-2");
-        page.navigate(address + "/console");
-        assertThat(link(page, "Paid orders lack bottles of 1 wine")).isVisible();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
+        open("/console");
+        assertThat(link("Paid orders lack bottles of 1 wine")).isVisible();
     }
 
     @Test
-    void a_count_is_recorded_with_its_time_after_a_preview(Page page) {
-        page.navigate(address + "/console/till-file");
+    void a_count_is_recorded_with_its_time_after_a_preview() {
+        var sku = unique("A");
+        var wine = merchant.addWine(4, Map.of("sku", sku));
+        shop.newShopper().buy(wine, 3);
+        merchant.afterTest(() -> merchant.receive(wine, 1));
+        var countedAt = shop.now().plusSeconds(60).truncatedTo(ChronoUnit.MINUTES);
+        shop.advanceClockTo(countedAt);
+        renewToken(merchant.login());
+        open("/console/till-file");
         page.locator("input[type=file]")
-                .setInputFiles(
-                        new FilePayload(
-                                "count.csv", "text/csv", "A-1,2".getBytes(StandardCharsets.UTF_8)));
+                .setInputFiles(csv("SKU,Quantity\n%s,2\nB-2,1".formatted(sku)));
         page.getByLabel("A count of all").check();
-        page.getByLabel("Counted at").fill("2025-03-01T10:00");
+        page.getByLabel("Counted at").fill(typed(countedAt));
 
-        button(page, "Show what changes").click();
+        button("Show what changes").click();
         assertThat(page.getByText("Customers lose bottles of 1 wine.")).isVisible();
         assertThat(page.getByText("No wine has this number.")).isVisible();
-        assertThat(shop.till.recorded).isEmpty();
-        button(page, "Update the stock").click();
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
+        button("Update the stock").click();
 
         assertThat(page.getByText("The stock is updated.")).isVisible();
-        assertThat(shop.till.recorded)
-                .singleElement()
-                .asString()
-                .contains("kind=COUNT", "at=2025-03-01T01:00", "A-1,2");
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
+        assertThat(sentChanges().getLast().replace("%3A", ":"))
+                .contains("kind=COUNT", "at=" + countedAt.toString().replace("Z", ""));
     }
 
     @Test
-    void a_wrong_field_that_is_folded_away_is_unfolded(Page page) {
-        page.navigate(address + "/console/new-wine");
+    void a_wrong_field_that_is_folded_away_is_unfolded() {
+        open("/console/new-wine");
         var more = page.getByText("More: size");
         more.click();
         page.getByLabel("Bottle, in ml").clear();
         more.click();
 
-        button(page, "Add wine").click();
+        button("Add wine").click();
 
         assertThat(page.getByLabel("Bottle, in ml")).isVisible();
-        assertThat(shop.catalogue.received).isEmpty();
+        assertThat(sentChanges()).isEmpty();
     }
 
     @Test
-    void a_wine_that_was_ordered_is_not_deleted(Page page) {
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+    void a_wine_that_was_ordered_is_not_deleted() {
+        var wine = merchant.addWine(1);
+        shop.newShopper().order(wine, 1);
+        open("/console/stock/" + wine.id());
 
-        delete(page);
+        delete();
 
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("Archive it instead");
     }
 
     @Test
-    void a_deleted_release_is_gone_from_the_list_which_says_so_once(Page page) {
-        var name = FakeShop.text(shop.releases.events.get("before"), "name");
-        page.navigate(address + "/console/events");
-        link(page, name).click();
+    void a_deleted_release_is_gone_from_the_list_which_says_so_once() {
+        var wine = merchant.addWine(2);
+        var closed = merchant.openSale(wine, 1, Map.of());
+        var buyer = shop.newShopper();
+        buyer.orderOf(buyer.enter(closed)).pay();
+        merchant.post(closed.path() + "/close", Map.of());
+        var name = unique("Mistake");
+        planRelease(wine, 1, Map.of("name", name));
+        open("/console/events");
+        link(name).click();
 
-        delete(page);
+        delete();
 
         assertThat(page.locator("main .notice")).hasText("“" + name + "” was deleted.");
         // The gateway keeps the list for a second, so the row may be there, struck through.
-        assertThat(page.locator("tbody tr:not(.over)")).hasCount(3);
-        page.locator("tbody a[href$=closed]").click();
-        delete(page);
+        var other = page.locator("tbody a[href$='%s']".formatted(closed.id()));
+        assertThat(other).isVisible();
+        assertThat(row(name).and(page.locator(":not(.over)"))).hasCount(0);
+        other.click();
+        delete();
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("Customers have ordered or queued");
         page.goBack();
-        assertThat(heading(page, "Releases").first()).isVisible();
+        assertThat(heading("Releases").first()).isVisible();
         assertThat(page.locator("main .notice")).isHidden();
     }
 
     /// All forms that would count again. The others lead to another page, are gone, or show what is
     /// stored.
     @Test
-    void a_form_that_was_sent_is_empty_and_says_what_it_did(Page page) {
-        shop.releases.events.get("before").put("productId", FakeShop.ALMAVIVA);
+    void a_form_that_was_sent_is_empty_and_says_what_it_did() {
+        var wine = merchant.addWine(24);
+        var customer = shop.newShopper();
+        var order = buy(customer, wine, 2, DELIVERY);
+        var planned = planRelease(wine, 6, Map.of());
+        var release = merchant.openSale(wine, 6, Map.of());
+        var allocation = merchant.openSale(wine, 6, Map.of("kind", "ALLOCATION"));
+        var list = List.of(Map.of("email", customer.login().email(), "quantity", 1));
+        merchant.login().put(allocation.path() + "/allocations", list).expect(200);
+        var older = unique("April");
+        merchant.startCampaign(500, 5_000, Map.of("name", older));
+        closeCampaignsAfterTest();
 
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        open("/console/stock/" + wine.id());
         assertEmptied(
                 openAction(page, "Receive bottles"),
                 "The bottles are in stock.",
@@ -317,130 +353,126 @@ class ConsoleFormsIT {
                 "reference=a");
         assertEmptied(
                 openAction(page, "Correct the stock"), "Saved.", "quantity=-2", "reason=broken");
-        page.navigate(address + "/console/events/before");
+        open("/console/events/" + planned.id());
         assertEmptied(
                 openAction(page, "A delivery for this sale"),
                 "The bottles are in stock.",
                 "received=6",
                 "reference=b");
-        page.navigate(address + "/console/events/open");
+        open("/console/events/" + release.id());
         assertEmptied(
                 openAction(page, "Write off broken bottles"),
                 "The bottles have been written off.",
                 "broken=2",
                 "reason=dropped");
-        page.navigate(address + "/console/allocations/" + FakeAllocations.ID);
+        open("/console/allocations/" + allocation.id());
         assertEmptied(
                 openAction(page, "Assign bottles manually"),
                 "The order has been placed.",
-                "email=lee@example.com",
+                "email=" + customer.login().email(),
                 "quantity=1");
-        page.navigate(address + "/console/orders/PREPARING");
+        open("/console/orders/" + order.id());
         var refund = openAction(page, "Refund");
-        button(page, "All bottles").click();
+        refund.getByLabel("Bottles of").fill("1");
         refund.getByLabel("Put the bottles back on sale").check();
         assertEmptied(refund, "under way", "reason=broken", "message=Sorry");
-        page.navigate(address + "/console/staff");
+        open("/console/staff");
         var invitation = openAction(page, "Invite, or change a role");
         invitation.getByRole(AriaRole.RADIO).first().check();
-        assertEmptied(invitation, "Done.", "email=jiwoo@example.com");
-        page.navigate(address + "/console/coupons");
+        assertEmptied(invitation, "Done.", "email=" + newColleague());
+        open("/console/coupons");
         var campaign = openAction(page, "New campaign");
-        assertEmptied(
-                campaign,
-                "Saved.",
-                "name=May",
-                "value=10",
-                "quantity=5",
-                "validUntil=2099-12-31T23:59");
+        assertEmptied(campaign, "Saved.", "name=May", "value=10", "quantity=5", validForAMonth());
         assertThat(campaign.getByLabel("Amount")).isChecked();
 
-        button(page, "Issue more").first().click();
-        fill(page.locator("dialog[open]"), "quantity=100");
-        page.locator("dialog[open] .danger").click();
-        assertThat(page.getByText("12 / 600")).isVisible();
-        button(page, "Issue more").first().click();
+        button(row(older), "Issue more").click();
+        fill(dialog(), "quantity=100");
+        confirm();
+        assertThat(row(older)).containsText(" / 600");
+        button(row(older), "Issue more").click();
         assertThat(page.locator("dialog[open] [name=quantity]")).isEmpty();
     }
 
     @Test
-    void a_shop_in_euros_takes_amounts_as_people_write_them(Page page) {
+    void a_shop_in_euros_takes_amounts_as_people_write_them() {
+        var order = shop.newShopper().buy(merchant.addWine(2), 2);
+        closeCampaignsAfterTest();
         page.route(address + "/console/**", PickupPagesIT::sellFromFrance);
-        page.navigate(address + "/console/new-wine");
+        open("/console/new-wine");
         page.getByLabel("Price (EUR)").fill("19.99");
         assertThat(page.locator(".product-card")).containsText("€19.99");
 
-        page.navigate(address + "/console/coupons");
+        open("/console/coupons");
         var campaign = openAction(page, "New campaign");
-        var until = "validUntil=2099-12-31T23:59";
         campaign.getByText("Percent").click();
-        assertEmptied(campaign, "Saved.", "name=May", "value=10", "quantity=5", until);
+        assertEmptied(campaign, "Saved.", "name=May", "value=10", "quantity=5", validForAMonth());
         action(page, "New campaign").click();
         campaign.getByLabel("How much (EUR)").fill("4.35");
         campaign.getByLabel("Minimum order (EUR)").fill("50");
-        assertEmptied(campaign, "Saved.", "name=June", "quantity=5", until);
+        assertEmptied(campaign, "Saved.", "name=June", "quantity=5", validForAMonth());
 
-        page.navigate(address + "/console/orders/PREPARING");
+        open("/console/orders/" + order.id());
         openAction(page, "Refund").getByLabel("A different amount (EUR)").fill("12.5");
         assertThat(page.getByText("The customer gets €12.50")).isVisible();
 
-        assertThat(shop.console.actions).hasSize(2);
-        assertThat(shop.console.actions.getFirst()).contains("value=10}");
-        assertThat(shop.console.actions.getLast()).contains("value=435", "minimumSubtotal=5000");
+        var campaigns =
+                sentChanges().stream()
+                        .filter(it -> it.startsWith("/api/coupon-campaigns"))
+                        .toList();
+        assertThat(campaigns).hasSize(2);
+        assertThat(campaigns.getFirst()).contains("\"value\":10}");
+        assertThat(campaigns.getLast()).contains("\"value\":435}", "\"minimumSubtotal\":5000,");
     }
 
     @Test
-    void a_form_that_is_gone_after_it_was_sent_leaves_a_word(Page page) {
-        shop.orders.get("PREPARING").put("fulfilment", Map.of("type", "PICKUP", "storeId", "s1"));
-        page.navigate(address + "/console/orders/PREPARING");
+    void a_form_that_is_gone_after_it_was_sent_leaves_a_word() {
+        var order = buy(shop.newShopper(), merchant.addWine(1), 1, PICKUP);
+        open("/console/orders/" + order.id());
 
         openAction(page, "Ready for pick-up").getByRole(AriaRole.BUTTON).click();
 
-        assertThat(heading(page, "ready for pick-up")).isVisible();
+        assertThat(heading("ready for pick-up")).isVisible();
         assertThat(page.getByText("Saved.")).isVisible();
     }
 
     @Test
-    void staff_have_to_choose_whether_refunded_bottles_are_sold_again(Page page) {
-        page.navigate(address + "/console/orders/PREPARING");
+    void staff_have_to_choose_whether_refunded_bottles_are_sold_again() {
+        var wine = merchant.addWine(2);
+        open("/console/orders/" + shop.newShopper().buy(wine, 2).id());
         var refund = openAction(page, "Refund");
 
-        refund.getByLabel("Bottles of Viña Almaviva 2020").fill("1");
+        refund.getByLabel("Bottles of " + titleOf(wine)).fill("1");
         assertThat(refund.locator("[name=restock]:invalid")).hasCount(2);
         refund.getByLabel("Do not sell them").check();
 
         assertEmptied(refund, "under way", "reason=broken");
-        assertThat(shop.console.actions.getFirst()).contains("restock=false");
+        assertThat(sentChanges().getLast()).contains("/refunds", "\"restock\":false");
     }
 
     @Test
-    void pausing_a_healthy_order_is_behind_a_button(Page page) {
-        var saga = shop.console.list("/api/sagas").getFirst();
-        saga.keySet().removeAll(List.of("stuckReason", "pendingCommand"));
-        saga.put("state", "ORDER_COMPLETED");
-        page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
+    void pausing_a_healthy_order_is_behind_a_button() {
+        open("/console/orders/" + shop.newShopper().order(merchant.addWine(1), 1).id());
         var opener = action(page, "If the order is stuck");
 
         assertThat(opener).isVisible();
-        assertThat(button(page, "Pause order")).isHidden();
+        assertThat(button("Pause order")).isHidden();
         opener.click();
-        assertThat(button(page, "Pause order")).isVisible();
+        assertThat(button("Pause order")).isVisible();
     }
 
     @Test
-    void a_downloaded_csv_file_keeps_its_byte_order_mark(Page page) throws IOException {
-        page.navigate(address + "/console/wine-import");
+    void a_downloaded_csv_file_keeps_its_byte_order_mark() throws IOException {
+        open("/console/wine-import");
 
-        var file = page.waitForDownload(() -> button(page, "Download all wines").click());
+        var file = page.waitForDownload(() -> button("Download all wines").click());
 
-        assertThat(Files.readAllBytes(file.path()))
-                .startsWith(0xEF, 0xBB, 0xBF)
-                .isEqualTo(FakeCatalogue.FILE);
+        assertThat(Files.readAllBytes(file.path())).startsWith(0xEF, 0xBB, 0xBF);
+        assertThat(Files.readString(file.path())).contains("알마비바");
     }
 
     @Test
-    void each_role_says_what_it_may_do_where_it_is_given(Page page) {
-        page.navigate(address + "/console/staff");
+    void each_role_says_what_it_may_do_where_it_is_given() {
+        open("/console/staff");
 
         var roles = openAction(page, "Invite, or change a role").locator(".option");
 
@@ -455,34 +487,44 @@ class ConsoleFormsIT {
     }
 
     @Test
-    void a_finding_is_repaired_as_its_preview_shows_or_acknowledged_with_a_reason(Page page) {
-        page.navigate(address + "/console/audit");
-        var dialog = page.locator("dialog[open]");
+    void a_finding_is_repaired_as_its_preview_shows_or_acknowledged_with_a_reason() {
+        new SystemFaults(this).finding();
+        open("/console/audit");
+        var dialog = dialog();
 
-        button(page, "Repair").click();
+        button("Repair").click();
         assertThat(dialog).containsText("its customer is told. 450,000 won");
         dialog.getByText("End the order, and return its money").click();
         assertThat(dialog).not().containsText("450,000");
         dialog.locator("button.danger").click();
-        button(page, "Acknowledge").click();
+        button("Acknowledge").click();
         dialog.getByLabel("Reason").fill("counted by hand");
         dialog.locator("button.danger").click();
 
         assertThat(dialog).hasCount(0);
-        assertThat(shop.console.actions).hasSize(2);
-        assertThat(shop.console.actions.getFirst())
-                .contains("/repairs", "END_ORDER", "fedcba9876543210");
-        assertThat(shop.console.actions.getLast()).contains("/acknowledgement", "counted by hand");
+        assertThat(sentChanges()).hasSize(2);
+        assertThat(sentChanges().getFirst())
+                .contains(SystemFaults.FINDING + "/repairs", "END_ORDER", "fedcba9876543210");
+        assertThat(sentChanges().getLast()).contains("/acknowledgement", "counted by hand");
     }
 
     @Test
-    void the_rules_of_the_audit_are_in_the_readers_language(Page page) {
-        page.navigate(address + "/console/audit");
+    void the_rules_of_the_audit_are_in_the_readers_language() {
+        merchant.read("/api/audit?onlyChanges=true");
+        open("/console/audit");
 
-        button(page, "한국어").click();
+        button("한국어").click();
 
         assertThat(page.getByText("끝난 주문이 재고를 잡고 있지 않습니다 (유예 10초)")).isVisible();
-        assertThat(page.getByText("매입된 결제마다 주문이 있습니다")).isVisible();
+        assertThat(page.getByText("결제 완료된 주문마다 매입된 결제가 있습니다")).isVisible();
+    }
+
+    private String validForAMonth() {
+        return "validUntil=" + typed(atHour(30, 23));
+    }
+
+    private static Stream<String> valuesOf(JsonNode wine, String... pointers) {
+        return Stream.of(pointers).map(pointer -> wine.at(pointer).asString());
     }
 
     /// @param fields each `name=value`
@@ -508,8 +550,8 @@ class ConsoleFormsIT {
         }
     }
 
-    private static void delete(Page page) {
-        button(page, "Delete").click();
+    private void delete() {
+        button("Delete").click();
         page.locator("dialog[open] button.danger").click();
     }
 }

@@ -2,198 +2,237 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.pages.Console.openAction;
-import static com.winemall.pages.FakeOffers.WINES;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.FilePayload;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shopper;
+import com.winemall.shop.Wine;
 import java.time.Duration;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// The console's pages for offers of several wines, and for ballots.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class ConsoleOffersIT {
+class ConsoleOffersIT extends ConsoleTest {
 
-    private static final String RELEASE = "/events/" + FakeOffers.RELEASE;
-    private static final String BALLOT = "/console/events/" + FakeOffers.BALLOT;
-    private static final String ALLOCATION = "/console/allocations/" + FakeAllocations.ID;
-
-    private final FakeShop shop;
-    private final String address;
-
-    ConsoleOffersIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-        shop.open();
-        shop.role = "ADMIN";
-        shop.allocations.wines = WINES.subList(0, 2);
-    }
+    private static final Duration STAGE_LENGTH = Duration.ofMinutes(3);
 
     @Test
-    void a_ballot_of_two_wines_is_planned_with_a_minimum(Page page) {
-        open(page, "/console/events");
-        link(page, "Plan a ballot").click();
+    void a_ballot_of_two_wines_is_planned_with_a_minimum() {
+        var wines = addWines(3, 12);
+        openAsAdministrator("/console/events");
+        link("Plan a ballot").click();
 
         for (int i = 0; i < 3; i++) {
-            page.locator("[name=productId]").nth(i).selectOption(WINES.get(i));
+            choose(wines.get(i));
             page.locator("[name=quantity]").nth(i).fill(String.valueOf(10 + i));
-            button(page, "Add another wine").click();
+            button("Add another wine").click();
+            assertThat(page.getByLabel("Find a wine")).hasCount(i + 2);
         }
-        button(page, "Remove wine 4").click();
-        button(page, "Remove wine 2").click();
-        assertThat(page.locator("#productId-2")).hasValue(WINES.get(2));
+        button("Remove wine 4").click();
+        button("Remove wine 2").click();
+        assertThat(page.locator("#productId-2")).hasValue(wines.get(2).id());
         page.locator("[name=name]").fill("Winter");
         page.getByLabel("Minimum for an order").fill("2");
         page.getByLabel("Wines that one person can win").fill("1");
-        page.getByLabel("Entries open").fill("2099-12-04T14:00");
-        assertThat(page.locator("[name=drawAt]")).hasAttribute("min", "2099-12-12T15:00");
-        button(page, "Plan ballot").click();
+        var start = atHour(30, 14);
+        page.getByLabel("Entries open").fill(typed(start));
+        assertThat(page.locator("[name=drawAt]"))
+                .hasAttribute("min", typed(start.plus(Duration.ofDays(8).plusHours(1))));
+        button("Plan ballot").click();
 
+        var ballot = awaitPlannedSale();
         assertThat(page.locator("main")).containsText("The ballot is planned.");
-        assertThat(shop.console.actions.getFirst())
-                .contains("kind=BALLOT", "minimumBottles=2", "waitingLine=false")
-                .contains(WINES.get(0) + ", quantity=10", WINES.get(2) + ", quantity=12")
-                .contains("drawAt=2099-12-13T05:00:00.000Z, winsMax=1, usesBeacon=true")
-                .doesNotContain(WINES.get(1));
+        assertThat(
+                        Stream.of(
+                                        "/kind",
+                                        "/minimumBottles",
+                                        "/waitingLine",
+                                        "/ballot/drawAt",
+                                        "/ballot/winsMax")
+                                .map(it -> ballot.at(it).asString()))
+                .containsExactly(
+                        "BALLOT", "2", "false", start.plus(Duration.ofDays(9)).toString(), "1");
+        assertThat(ballot.get("ballot").has("beacon")).isTrue();
+        assertThat(ballot.get("items").findValuesAsString("productId"))
+                .containsExactly(wines.get(0).id(), wines.get(2).id());
+        assertThat(ballot.get("items").findValuesAsString("quantity")).containsExactly("10", "12");
     }
 
     @Test
-    void the_actions_of_an_offer_concern_only_the_chosen_wine(Page page) {
-        shop.console
-                .list("/api/events")
-                .add(shop.offers.add(FakeOffers.RELEASE, Duration.ofMinutes(-1)));
-        shop.console.setResponse(
-                "/api" + RELEASE + "/cancellation", shop.allocations.callOffProgress());
-        shop.offers.item(2).putAll(Map.of("quantity", 24, "remaining", 7));
-        var query = "?productId=" + WINES.get(2);
-        open(page, "/console" + RELEASE);
+    void the_actions_of_an_offer_concern_only_the_chosen_wine() {
+        var wines = addWines(3, 30);
+        var release =
+                merchant.openSale(wines.getFirst(), 6, items(wines, index -> index == 2 ? 24 : 6));
+        openAsAdministrator("/console/events/" + release.id());
 
         page.waitForRequest(
-                it -> it.url().contains("/holders" + query),
+                it -> it.url().contains("/holders?productId=" + wines.get(2).id()),
                 page.locator("[name=item]").nth(2)::check);
         var form = openAction(page, "Change the quantity");
         assertThat(form.getByLabel("New quantity")).hasValue("24");
         form.getByLabel("New quantity").fill("30");
-        assertThat(send(page, form.locator(".primary"))).endsWith(query + " {\"quantity\":30}");
+        form.locator(".primary").click();
+        assertThat(form).isHidden();
 
         form = openAction(page, "Write off broken bottles");
         form.locator("[name=broken]").fill("1");
         form.locator("[name=reason]").fill("dropped");
-        assertThat(send(page, form.locator(".danger"))).contains("/write-offs" + query);
+        confirm();
+        assertThat(merchant.read(release.path()).get("items").findValuesAsString("quantity"))
+                .containsExactly("6", "6", "29");
 
-        button(page, "Call off this wine").click();
-        page.locator("dialog[open] [name=message]").fill("Corked.");
-        assertThat(send(page, page.locator("dialog[open] .danger")))
-                .contains("/cancellation" + query);
+        button("Call off this wine").click();
+        dialog().locator("[name=message]").fill("Corked.");
+        confirm();
+        assertThat(
+                        merchant.read(release.path())
+                                .get("items")
+                                .valueStream()
+                                .map(it -> it.has("calledOff")))
+                .containsExactly(false, false, true);
     }
 
     @Test
-    void the_list_of_an_allocation_has_a_column_for_each_wine(Page page) {
-        open(page, ALLOCATION);
+    void the_list_of_an_allocation_has_a_column_for_each_wine() {
+        var wines = addWines(2, 6);
+        var emails = shop.newShoppers(2).stream().map(it -> it.login().email()).toList();
+        openAsAdministrator("/console/allocations/" + planAllocation(wines).id());
 
-        page.getByLabel("Paste from your spreadsheet").fill("kim@example.com\t1\t7");
+        page.getByLabel("Paste from your spreadsheet").fill(emails.getFirst() + "\t1\t7");
         assertThat(page.locator(".list-editor [role=status] p"))
                 .containsText(new String[] {"1 of 6", "That is 1 too many"});
-        assertThat(button(page, "Save and send the offers")).isHidden();
+        assertThat(button("Save and send the offers")).isHidden();
 
-        var file = "kim@example.com,4,0\nlee@example.com,2,5".getBytes(UTF_8);
-        page.getByLabel("Or upload a file")
-                .setInputFiles(new FilePayload("list.csv", "text/csv", file));
-        var title = FakeShop.text(shop.wines.get(WINES.get(1)), "title");
-        assertThat(page.locator(".file-import").getByLabel(title)).hasValue("3");
-        button(page, "Use this list").click();
-        button(page, "Save and send the offers").click();
+        var file =
+                "Email,%s,%s\n%s,4,0\n%s,2,5"
+                        .formatted(
+                                titleOf(wines.get(0)),
+                                titleOf(wines.get(1)),
+                                emails.get(0),
+                                emails.get(1));
+        page.getByLabel("Or upload a file").setInputFiles(csv(file));
+        assertThat(page.locator(".file-import").getByLabel(titleOf(wines.get(1)))).hasValue("3");
+        button("Use this list").click();
+        button("Save and send the offers").click();
 
         assertThat(page.locator(".shares td.amount"))
                 .hasText(new String[] {"0 of 4 taken", "–", "0 of 2 taken", "0 of 5 taken"});
     }
 
     @Test
-    void related_entries_are_excluded_and_readmitted_until_the_list_closes(Page page) {
-        shop.offers.ballot("REVIEW");
-        open(page, BALLOT);
+    void related_entries_are_excluded_and_readmitted_until_the_list_closes() {
+        var wine = merchant.addWine(3);
+        var household = shop.newShoppers(2);
+        household.forEach(it -> buy(it, wine, 1, DELIVERY));
+        var ballot = openBallot(List.of(wine));
+        household.forEach(it -> it.enter(ballot).expect(202));
+        advanceTo(ballot, "entriesUntil", "REVIEW");
+        logInAfresh();
+        open("/console/events/" + ballot.id());
 
-        button(page, "Exclude").first().click();
-        assertThat(page.getByText("excluded by Kim Seoyeon")).isVisible();
-        button(page, "Exclude").click();
-        assertThat(button(page, "Readmit")).hasCount(2);
-        button(page, "Readmit").first().click();
-        assertThat(button(page, "Readmit")).hasCount(1);
-        assertThat(shop.relatedEntries.excluded).containsExactly("Jiho");
+        button("Exclude").first().click();
+        assertThat(page.getByText("excluded by " + ADMINISTRATOR)).isVisible();
+        button("Exclude").click();
+        assertThat(button("Readmit")).hasCount(2);
+        button(row(household.getFirst().login().email()), "Readmit").click();
+        assertThat(button("Readmit")).hasCount(1);
+        assertThat(merchant.read(ballot.path() + "/related-entries").findParents("excludedBy"))
+                .map(it -> it.get("email").asString())
+                .containsExactly(household.getLast().login().email());
 
-        closeList("AWAITING_BEACON");
+        merchant.afterTest(() -> setBeaconDown(false));
+        setBeaconDown(true);
+        advanceTo(ballot, "listClosesAt", "LISTED");
+        advanceTo(ballot, "drawAt", "AWAITING_BEACON");
         assertThat(page.locator("main .notice.warning")).containsText("the draw waits");
-        assertThat(button(page, "Readmit")).isHidden();
-        assertThat(button(page, "Download the result")).isHidden();
-        assertThat(page.waitForDownload(button(page, "Download the list")::click).path())
+        assertThat(button("Readmit")).isHidden();
+        assertThat(button("Download the result")).isHidden();
+        assertThat(page.waitForDownload(button("Download the list")::click).path())
                 .content()
                 .contains("\"person\"");
     }
 
     @Test
-    void a_drawn_ballot_lists_its_winners(Page page) {
-        closeList("DRAWN");
-        var winner = new HashMap<>(shop.console.list("/api/events/open/holders").getFirst());
-        winner.keySet().removeAll(List.of("number", "since", "paymentDueAt"));
-        winner.putAll(Map.of("productId", WINES.get(1), "place", 4));
-        shop.console.list("/api/events/" + FakeOffers.BALLOT + "/winners").add(winner);
-        open(page, BALLOT);
+    void a_drawn_ballot_lists_its_winners() {
+        var wines = addWines(2, 1);
+        var winner = shop.newShopper();
+        var ballot = drawnBallot(wines, winner);
+        var order = winner.orderOf(winner.entryIn(ballot));
 
-        assertThat(page.locator("tr:has(a[href$='" + winner.get("orderId") + "'])"))
-                .containsText(FakeShop.text(shop.wines.get(WINES.get(1)), "title"));
+        openAsAdministrator("/console/events/" + ballot.id());
+
+        assertThat(row(numberOf(order))).containsText(titleOf(wines.get(1)));
         assertThat(page.locator("main")).not().containsText("In the queue");
     }
 
     @Test
     @Tag("nightly")
-    void the_pages_are_accessible_and_fit_a_phone(Page page) {
-        shop.offers.add(FakeOffers.RELEASE, Duration.ofDays(1));
-        closeList("DRAWN");
-        StorefrontIT.logIn(page, address);
+    void the_pages_are_accessible_and_fit_a_phone() {
+        var wines = addWines(2, 8);
+        var ballot = drawnBallot(wines, shop.newShopper());
         var pages =
                 List.of(
-                        "/console/events/plan/" + FakeOffers.RELEASE,
+                        "/console/events/plan/"
+                                + planRelease(wines.getFirst(), 1, items(wines, _ -> 1)).id(),
                         "/console/events/new?kind=ballot",
-                        ALLOCATION,
-                        BALLOT);
+                        "/console/allocations/" + planAllocation(wines).id(),
+                        "/console/events/" + ballot.id());
+        logInAfresh();
 
         assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
-    private void closeList(String stage) {
-        shop.offers.ballot(stage);
-        var event = shop.releases.events.get(FakeOffers.BALLOT);
-        Map<Object, Object> ballot = new HashMap<>((Map<?, ?>) event.get("ballot"));
-        ballot.put("listHash", "5e".repeat(32));
-        event.put("ballot", ballot);
+    private Sale planAllocation(List<Wine> wines) {
+        var terms = items(wines, _ -> 6);
+        terms.put("kind", "ALLOCATION");
+        return merchant.planSale(wines.getFirst(), 6, shop.now(), terms);
     }
 
-    /// Presses a button, and returns the address and the body of the request that it sends.
-    private static String send(Page page, Locator button) {
-        var request = page.waitForRequest(it -> !it.method().equals("GET"), button::click);
-        assertThat(request.response().ok()).isTrue();
-        return request.url() + " " + request.postData();
+    /// Opens a ballot for one bottle of each wine.
+    private Sale openBallot(List<Wine> wines) {
+        var entriesUntil = shop.now().plus(STAGE_LENGTH);
+        var terms = items(wines, _ -> 1);
+        terms.put("kind", "BALLOT");
+        terms.put(
+                "ballot",
+                Map.of(
+                        "entriesUntil", entriesUntil,
+                        "listClosesAt", entriesUntil.plus(STAGE_LENGTH),
+                        "drawAt", entriesUntil.plus(STAGE_LENGTH.multipliedBy(2))));
+        var ballot = merchant.openSale(wines.getFirst(), 1, terms);
+        merchant.afterTest(() -> callOff(ballot.path()));
+        return ballot;
     }
 
-    private void open(Page page, String path) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + path);
+    /// Returns a ballot whose only entrant has won the last of its wines.
+    private Sale drawnBallot(List<Wine> wines, Shopper winner) {
+        var ballot = openBallot(wines);
+        var entry = Map.of("items", List.of(wines.getLast().line(1)));
+        winner.login().post(ballot.path() + "/entries", entry).expect(202);
+        advanceTo(ballot, "listClosesAt", "LISTED");
+        advanceTo(ballot, "drawAt", "DRAWN");
+        eventually().until(() -> winner.entryIn(ballot).body().has("orderId"));
+        return ballot;
+    }
+
+    /// Goes a little beyond a time of a ballot, because the beacon has a round every few seconds.
+    private void advanceTo(Sale ballot, String time, String stage) {
+        var at = merchant.read(ballot.path()).get("ballot").get(time).asString();
+        shop.advanceClockTo(Instant.parse(at).plusSeconds(10));
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(merchant.read(ballot.path()).at("/ballot/stage").asString())
+                                .isEqualTo(stage));
+    }
+
+    private void setBeaconDown(boolean isDown) {
+        shop.simulator("beacon").put("/behaviour", null, Map.of("down", isDown)).expect(200, 204);
     }
 }

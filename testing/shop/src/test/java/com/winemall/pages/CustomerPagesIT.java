@@ -1,155 +1,202 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.link;
-import static com.winemall.pages.StorefrontIT.logIn;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.FilePayload;
-
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import com.winemall.shop.Login;
+import java.math.BigInteger;
+import java.security.InvalidKeyException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Importing customers and putting them into groups, and the pages of the links in their mails.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class CustomerPagesIT {
+class CustomerPagesIT extends ConsoleTest {
 
-    private final FakeShop shop;
-    private final String address;
-
-    CustomerPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+    private final String email = unique("seoyeon") + "@example.com";
+    private final String group = unique("Newsletter");
 
     @BeforeEach
-    void open_the_shop() {
-        shop.open();
+    void delete_the_groups_after_the_test() {
+        merchant.afterTest(() ->
+                groups().forEach(it ->
+                        merchant.login()
+                                .delete("/api/customer-groups/" + it.get("id").asString())
+                                .expect(204)));
     }
 
     @Test
-    void a_file_is_checked_and_imported_and_a_customer_is_added_to_a_group(Page page) {
-        shop.role = "ADMIN";
-        logIn(page, address);
-        page.navigate(address + "/console/customer-import");
-
-        page.getByLabel("Choose a file")
-                .setInputFiles(
-                        new FilePayload("customers.csv", "text/csv", "Email,Name".getBytes(UTF_8)));
-        page.getByLabel("Add all of them to a group").fill("Newsletter");
-        button(page, "Check the file").click();
+    void a_file_is_checked_and_imported_and_a_customer_is_added_to_a_group() {
+        var buyer = newCustomer("Lee Jun");
+        buyer.buy(merchant.addWine(1, Map.of("price", 2_450_000)), 1);
+        var club =
+                merchant.post("/api/customer-groups", Map.of("name", group + " club"))
+                        .get("id")
+                        .asString();
+        chooseFile();
+        button("Check the file").click();
         assertThat(page.getByText("The consent has no date")).isVisible();
-        button(page, "Import 499 customers").click();
-        link(page, "Show the customers").click();
-        assertThat(page.getByText("2,450,000 won")).isVisible();
-        page.getByLabel("Select Kim Seoyeon").check();
-        button(page, "Add to the group").click();
+        assertThat(merchant.read("/api/users?email=" + email)).isEmpty();
+        button("Import 1 customer").click();
+        link("Show the customers").click();
+        assertThat(row(email)).containsText(group);
+        assertThat(row(buyer.login().email())).containsText("2,450,000 won");
+        row(buyer.login().email()).getByLabel("Select Lee Jun").check();
+        page.locator(".selection select").selectOption(club);
+        button("Add to the group").click();
 
         assertThat(page.getByText("The group is changed.")).isVisible();
-        assertThat(shop.customers.changes)
-                .containsExactly(
-                        "/api/users/imports?titleRow=1&columns=email:1,name:2&group=Newsletter&dryRun=true",
-                        "/api/users/imports?titleRow=1&columns=email:1,name:2&group=Newsletter",
-                        "/api/customer-groups/%s/members {add=[%s]}"
-                                .formatted(FakeCustomers.CLUB, FakeCustomers.KIM));
-        assertThat(shop.refused).isEmpty();
+        assertThat(
+                        merchant.read("/api/customer-groups/" + club + "/members")
+                                .findValuesAsString("email"))
+                .containsExactly(buyer.login().email());
     }
 
     @Test
-    void the_merchant_states_where_consents_were_given_and_invites_a_group(Page page) {
-        shop.role = "ADMIN";
-        logIn(page, address);
-        page.navigate(address + "/console/customer-import");
+    void the_merchant_states_where_consents_were_given_and_invites_a_group() {
+        importWithConsent();
+        open("/console/customer-groups");
+        button(row(group), "Invite").click();
+        confirm();
 
-        page.getByLabel("Choose a file")
-                .setInputFiles(
-                        new FilePayload("customers.csv", "text/csv", "Email,Name".getBytes(UTF_8)));
-        page.getByLabel("Where they agreed").fill("Checkout");
-        page.getByLabel("Last day on which").fill("2025-06-30");
-        button(page, "Check the file").click();
-        button(page, "Import 499 customers").click();
-        assertThat(link(page, "Show the customers")).isVisible();
-        page.navigate(address + "/console/customer-groups");
-        button(page, "Invite").click();
-        page.locator("dialog[open] .danger").click();
-
-        assertThat(page.getByText("285 invitations are on their way")).isVisible();
-        assertThat(shop.customers.changes)
-                .endsWith(
-                        "/api/users/imports?titleRow=1&columns=email:1,name:2&consentsGivenWhere=Checkout&consentsGivenUntil=2025-06-30",
-                        "/api/customer-groups/%s/claim-links?includeRefusing=false"
-                                .formatted(FakeCustomers.CLUB));
-        assertThat(shop.refused).isEmpty();
+        assertThat(page.getByText("1 invitation is on its way")).isVisible();
+        assertThat(sentChanges().getLast()).contains("/claim-links?includeRefusing=false");
+        assertThat(awaitLink(email, "/claim")).contains("token=");
+        assertThat(merchant.read("/api/users/" + importedId() + "/record").toString())
+                .contains("Checkout", "2025-06-30");
     }
 
     @Test
-    void staff_of_a_real_shop_set_up_a_second_factor_before_the_console_opens(Page page) {
-        shop.role = "ADMIN";
-        shop.customers.needsSecondFactor = true;
-        logIn(page, address);
-        page.navigate(address + "/console/customers");
+    void staff_of_a_real_shop_set_up_a_second_factor_before_the_console_opens()
+            throws InvalidKeyException {
+        var staff = newStaff("SUPPORT");
+        // The local mall does not require it.
+        alter("/api/users/me/second-factor", factor -> ((ObjectNode) factor).put("required", true));
+        logInWithForm(staff);
+        open("/console/customers");
 
-        page.getByLabel("Current password").fill(FakeShop.PASSWORD);
-        assertThat(page.getByText("2,450,000 won")).isHidden();
-        button(page, "Set up").click();
-        page.locator("[name=code]").fill("123456");
-        button(page, "Switch on").click();
-        assertThat(page.getByText("abcde23456")).isVisible();
-        button(page, "Open the console").click();
+        page.getByLabel("Current password").fill(staff.password());
+        assertThat(heading("All customers")).isHidden();
+        button("Set up").click();
+        page.locator("[name=code]").fill(codeOf(page.locator("main p > code").textContent()));
+        button("Switch on").click();
+        assertThat(page.locator("main li > code").first()).isVisible();
+        button("Open the console").click();
 
-        assertThat(page.getByText("2,450,000 won")).isVisible();
+        assertThat(row(staff.email())).isVisible();
     }
 
     @Test
-    void staff_block_and_unblock_a_customer(Page page) {
-        shop.role = "SUPPORT";
-        logIn(page, address);
-        page.navigate(address + "/console/customers/" + FakeCustomers.KIM);
+    void staff_block_and_unblock_a_customer() {
+        var customer = shop.newShopper();
+        openAs("SUPPORT", "/console/customers/" + idOf(customer));
+        var notice = page.getByText(STAFF_NAME + " blocked this account");
 
-        button(page, "Block the account").click();
+        button("Block the account").click();
         page.getByLabel("Why is it blocked?").fill("Resells wine");
-        page.locator("dialog[open] .danger").click();
-        assertThat(page.getByText("Lee Jun blocked this account")).isVisible();
-        button(page, "Unblock the account").click();
-        page.locator("dialog[open] .danger").click();
+        confirm();
+        assertThat(notice).containsText("Resells wine");
+        assertThat(statusOfLogin(customer.login())).isEqualTo(403);
+        button("Unblock the account").click();
+        confirm();
 
-        assertThat(page.getByText("Lee Jun blocked this account")).isHidden();
-        var path = "/api/users/" + FakeCustomers.KIM + "/block";
-        assertThat(shop.customers.changes)
-                .containsExactly(path + " {reason=Resells wine}", path + " {}");
-        assertThat(shop.refused).isEmpty();
+        assertThat(notice).isHidden();
+        assertThat(statusOfLogin(customer.login())).isEqualTo(200);
     }
 
     @Test
-    void an_imported_customer_unsubscribes_and_claims_the_account(Page page) {
-        page.navigate(address + "/unsubscribe?token=of-the-mail");
-        button(page, "Unsubscribe").click();
+    void an_imported_customer_unsubscribes_and_claims_the_account() {
+        importWithConsent();
+        var id = importedId();
+        announceTo(groups().getFirst().get("id").asString());
+        page.context().clearCookies();
+
+        page.navigate(awaitLink(email, "/api/advertising/unsubscribe"));
+        button("Unsubscribe").click();
         assertThat(page.getByText("You are unsubscribed.")).isVisible();
 
-        page.navigate(address + "/claim?customer=" + FakeCustomers.KIM);
-        button(page, "Email me the link").click();
+        open("/claim?customer=" + id);
+        button("Email me the link").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
 
-        page.navigate(address + "/claim?token=of-the-link");
+        page.navigate(awaitLink(email, "/claim?token="));
         assertThat(page.getByLabel("I agree to receive advertising")).not().isChecked();
-        page.getByLabel("New password").fill(FakeShop.PASSWORD);
-        button(page, "Save and sign in").click();
+        page.getByLabel("New password").fill(unique("cellar door"));
+        button("Save and sign in").click();
 
-        assertThat(link(page, "Kim Seoyeon")).isVisible();
-        assertThat(shop.customers.changes)
-                .satisfiesExactly(
-                        it -> assertThat(it).contains("unsubscribe?token=of-the-mail"),
-                        it -> assertThat(it).contains("customerId=" + FakeCustomers.KIM),
-                        it -> assertThat(it).contains("token=of-the-link", "advertising=false"));
+        assertThat(link("Kim Seoyeon")).isVisible();
+        assertThat(merchant.read("/api/users/" + id).propertyNames())
+                .doesNotContain("unclaimed", "advertisingConsentAt");
+    }
+
+    private void chooseFile() {
+        openAsAdministrator("/console/customer-import");
+        page.getByLabel("Choose a file")
+                .setInputFiles(csv("Email,Name,Newsletter\n%s,Kim Seoyeon,yes".formatted(email)));
+        page.getByLabel("Add all of them to a group").fill(group);
+    }
+
+    private void importWithConsent() {
+        chooseFile();
+        page.getByLabel("Where they agreed").fill("Checkout");
+        page.getByLabel("Last day on which").fill("2025-06-30");
+        button("Check the file").click();
+        button("Import 1 customer").click();
+        assertThat(link("Show the customers")).isVisible();
+    }
+
+    private void announceTo(String groupId) {
+        var words = Map.of("en", "New on the shelf");
+        var wines = List.of(merchant.addWine(1).id());
+        var draft =
+                Map.of("subject", words, "message", words, "productIds", wines, "groupId", groupId);
+        var path =
+                "/api/announcements/"
+                        + merchant.post("/api/announcements", draft).get("id").asString();
+        eventually().until(() -> merchant.read(path + "/estimate").get("recipients").asInt() == 1);
+        merchant.login().put(path + "/sending", Map.of()).expect(200);
+    }
+
+    private String importedId() {
+        return merchant.read("/api/users?email=" + email).at("/0/id").asString();
+    }
+
+    /// Returns the groups of this test.
+    private List<JsonNode> groups() {
+        return merchant.read("/api/customer-groups")
+                .valueStream()
+                .filter(it -> it.get("name").asString().startsWith(group))
+                .toList();
+    }
+
+    private int statusOfLogin(Login member) {
+        var credentials = Map.of("email", member.email(), "password", member.password());
+        return shop.gateway().post("/api/auth/login", null, credentials).status();
+    }
+
+    /// Returns what an authenticator app shows now for a secret in base 32.
+    private String codeOf(String secret) throws InvalidKeyException {
+        var bits = BigInteger.ZERO;
+        for (char digit : secret.toCharArray()) {
+            bits =
+                    bits.shiftLeft(5)
+                            .or(
+                                    BigInteger.valueOf(
+                                            "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".indexOf(digit)));
+        }
+        var app = new TimeBasedOneTimePasswordGenerator();
+        var key =
+                new SecretKeySpec(
+                        HexFormat.of().parseHex("%040x".formatted(bits)), app.getAlgorithm());
+        return app.generateOneTimePasswordString(key, shop.now());
     }
 }

@@ -1,112 +1,214 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-import static com.winemall.pages.StorefrontIT.logIn;
-import static com.winemall.pages.StorefrontIT.press;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import com.microsoft.playwright.options.AriaRole;
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shopper;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The console's first page, and the pages for a customer who calls.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class DeskPagesIT {
+class DeskPagesIT extends ConsoleTest {
 
-    private static final String CUSTOMER =
-            "/console/customers/018f0000-0000-7000-8000-0000000000aa";
+    @Test
+    void the_first_page_has_the_days_sales_the_parcels_and_the_decisions() {
+        // The day must not end during the test.
+        shop.advanceClockTo(atHour(1, 9));
+        var customer = shop.newShopper();
+        var wine = merchant.addWine(6);
+        var toPack = buy(customer, wine, 2, DELIVERY);
+        merchant.post(
+                toPack.path() + "/refunds",
+                Map.of("amount", 5_000, "reason", "Late", "restock", false));
+        merchant.post(buy(customer, wine, 1, DELIVERY).path() + "/packing", Map.of());
+        merchant.post(buy(customer, wine, 1, PICKUP).path() + "/readiness", Map.of());
+        newReturn(customer, wine);
+        var paused = merchant.openSale(wine, 1, Map.of());
+        merchant.post(paused.path() + "/pause", Map.of());
+        var soldOut = merchant.addWine(0);
+        var lacking = planRelease(soldOut, 6, Map.of());
+        var faults = new SystemFaults(this);
+        faults.stuckOrder(customer, soldOut);
+        faults.deadLetters();
+        openAsAdministrator("/console");
 
-    private final FakeShop shop;
-    private final String address;
-
-    DeskPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
+        eventually().untilAsserted(this::assertFiguresOfToday);
+        assertThat(page.getByText("1 order stuck, 2 messages failed")).containsText("System: ");
+        assertThat(decisionAbout(paused)).containsText(": paused");
+        assertThat(decisionAbout(lacking)).containsText(": bottles are missing");
+        page.getByText(Pattern.compile("^\\d+ returns? to receive")).click();
+        assertThat(heading("Returns")).isVisible();
     }
 
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-        shop.role = "SUPPORT";
+    /// The figures include the orders of other tests, whose deadlines may just have passed.
+    private void assertFiguresOfToday() {
+        page.evaluate("dispatchEvent(new Event('online'))");
+        var today = merchant.read("/api/today");
+        assertThat(page.locator("dd").allTextContents())
+                .containsExactly(
+                        won(today.at("/sales/paid")),
+                        today.at("/inShop/toPack").asString(),
+                        today.at("/inShop/packed").asString(),
+                        today.at("/inShop/ready").asString());
+        assertThat(page.locator("main").textContent())
+                .contains(won(today.at("/sales/returned")) + " refunded");
     }
 
-    @AfterEach
-    void no_page_asked_for_more_than_its_reader_may_do() {
-        assertThat(shop.refused).isEmpty();
+    private static String won(JsonNode amount) {
+        return String.format(Locale.ENGLISH, "%,d won", amount.asLong());
+    }
+
+    private Locator decisionAbout(Sale sale) {
+        return page.locator(".decisions a[href='/console/events/%s']".formatted(sale.id()));
     }
 
     @Test
-    void the_first_page_has_the_days_sales_the_parcels_and_the_decisions(Page page) {
-        shop.role = "ADMIN";
-        shop.releases.events.get("before").put("missing", 6);
-        shop.releases.events.get("open").put("status", "PAUSED");
-        logIn(page, address);
-        page.navigate(address + "/console");
+    void a_caller_is_found_and_told_why_there_was_no_bottle() {
+        var caller = newCustomer("Kim Seoyeon");
+        var sales = missEverySale(caller);
+        var digits = Integer.toString(new Random().nextInt(1_000, 10_000));
+        var phone = "010-1234-" + digits;
+        var delivered =
+                buy(caller, merchant.addWine(1), 1, deliveryTo("Kim Minji", phone, "1 Home-ro"));
+        var soldOut = merchant.addWine(0);
+        merchant.afterTest(caller.reserve(soldOut)::cancel);
+        caller.order(soldOut, 1).awaitStatus("STOCK_OUT");
+        var campaign = merchant.startCampaign(1, 5_000, Map.of());
+        shop.newShopper().claim(campaign).expect(201);
+        caller.claim(campaign).expect(202);
+        // No test can place two requests within the same second for certain.
+        alter(
+                "/api/customers/[^/]+/events",
+                events ->
+                        events.findParents("lastSoldAt")
+                                .forEach(attempt ->
+                                        ((ObjectNode) attempt)
+                                                .putPOJO(
+                                                        "at",
+                                                        sales.soldOut()
+                                                                .startsAt()
+                                                                .plusMillis(3_400))
+                                                .putPOJO(
+                                                        "lastSoldAt",
+                                                        sales.soldOut()
+                                                                .startsAt()
+                                                                .plusMillis(3_100))));
+        openAs("SUPPORT", "/console");
 
-        assertThat(page.locator("dd")).hasText(new String[] {"2,450,000 won", "10", "2", "3"});
-        assertThat(page.getByText("225,000 won refunded")).isVisible();
-        assertThat(page.getByText("System: 3 orders stuck, 2 messages failed")).isVisible();
-        assertThat(page.getByText(": paused")).hasAttribute("href", "/console/events/open");
-        assertThat(page.getByText(": bottles are missing"))
-                .hasAttribute("href", "/console/events/before");
-        link(page, "1 return to receive").click();
-        assertThat(heading(page, "Returns")).isVisible();
-    }
-
-    @Test
-    void a_caller_is_found_and_told_why_there_was_no_bottle(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console");
-
-        page.getByPlaceholder("Name, phone").fill("5678");
+        page.getByPlaceholder("Name, phone").fill(digits);
         page.keyboard().press("Enter");
-        assertThat(page.getByText("Kim Minji, 010-1234-5678")).isVisible();
-        press(link(page, "Kim Seoyeon").first(), "Enter");
+        press(row("Kim Minji, " + phone).getByRole(AriaRole.LINK).first(), "Enter");
 
-        assertThat(page.locator(".stories > li > p"))
+        assertThat(storyOf(sales.soldOut()))
                 .containsText(
-                        new String[] {
-                            "Arrived too early, at 13:59:58: it opened at 14:00:00.",
-                            "Arrived at 14:00:03.400, when it was sold out. The last bottle had gone at 14:00:03.100.",
-                            "Got 1 unit at 14:00:00. Not paid by",
-                            "Wished for 2 more: none granted.",
-                            "the customer was still 3rd when the queue ended.",
-                            "The customer did not take the offer in time.",
-                            "There is no record of an attempt from this account.",
-                            "4th in the queue for it."
-                        });
-        assertThat(page.getByText("3rd in the queue. We will email the customer")).isVisible();
+                        Pattern.compile(
+                                "Arrived too early, at 13:5\\d:\\d\\d: it opened at 14:00:00\\..*"
+                                        + "Arrived at 14:00:03.400, when it was sold out\\. The last bottle had gone at 14:00:03.100\\."));
+        assertThat(storyOf(sales.unpaid()))
+                .containsText(
+                        Pattern.compile(
+                                "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Wished for 2 more: none granted\\."));
+        assertThat(storyOf(sales.queued()))
+                .containsText("the customer was still 1st when the queue ended.");
+        assertThat(storyOf(sales.allocation()))
+                .containsText("The customer did not take the offer in time.");
+        assertThat(storyOf(sales.ignored()))
+                .containsText("There is no record of an attempt from this account.");
+        assertThat(page.getByText("1st in the queue for it.")).isVisible();
+        assertThat(page.getByText("1st in the queue. We will email the customer")).isVisible();
         assertThat(page.getByText("Too few bottles were left.")).isVisible();
-        assertThat(page.getByText("Your order 7F50 D1A6")).isVisible();
+        assertThat(page.locator("summary").getByText(numberOf(delivered)).first()).isVisible();
+    }
+
+    private record MissedSales(
+            Sale soldOut, Sale unpaid, Sale queued, Sale allocation, Sale ignored) {}
+
+    /// Runs sales from 14:00 to 15:00, in each of which the customer gets no bottle for another
+    /// reason.
+    private MissedSales missEverySale(Shopper customer) {
+        var start = atHour(1, 14);
+        var wine = merchant.addWine(5);
+        var rival = shop.newShopper();
+        shop.advanceClockTo(start.minus(Duration.ofMinutes(9)));
+        var sales =
+                new MissedSales(
+                        merchant.planSale(wine, 1, start, Map.of()),
+                        merchant.planSale(wine, 1, start, Map.of()),
+                        merchant.planSale(wine, 1, start, Map.of("waitingLine", true)),
+                        merchant.planSale(wine, 1, start, Map.of("kind", "ALLOCATION")),
+                        merchant.planSale(wine, 1, start.plusSeconds(1), Map.of()));
+        var list = List.of(Map.of("email", customer.login().email(), "quantity", 1));
+        merchant.login().put(sales.allocation().path() + "/allocations", list).expect(200);
+        customer.enter(sales.soldOut()).expect(409);
+
+        shop.advanceClockTo(start.plusSeconds(2));
+        Stream.of(sales.soldOut(), sales.unpaid(), sales.queued())
+                .forEach(sale -> merchant.awaitStatus(sale, "OPEN"));
+        var unpaid = customer.orderOf(customer.enter(sales.unpaid())).awaitStatus("NOTPAYED");
+        customer.login()
+                .put(sales.unpaid().path() + "/wishes/me", Map.of("quantity", 2))
+                .expect(200);
+        rival.orderOf(rival.enter(sales.soldOut())).pay();
+        rival.orderOf(rival.enter(sales.queued())).pay();
+        customer.enter(sales.soldOut()).expect(409);
+        customer.enter(sales.queued()).expect(202);
+        customer.awaitMails("ALLOCATION_OFFERED");
+
+        shop.advanceClockTo(unpaid.paymentDueAt());
+        unpaid.awaitStatus("TIMEOUT");
+        rival.orderOf(
+                        eventually()
+                                .until(
+                                        () -> rival.enter(sales.unpaid()),
+                                        entry -> entry.status() == 201))
+                .pay();
+        shop.advanceClockTo(sales.ignored().endsAt());
+        return sales;
+    }
+
+    private Locator storyOf(Sale sale) {
+        var name = merchant.read(sale.path()).get("name").asString();
+        return page.locator(".stories > li:has(h3:text-is('%s'))".formatted(name));
     }
 
     @Test
-    void an_order_for_a_caller_is_placed_once_although_its_answer_is_lost(Page page) {
-        int before = shop.orders.size();
-        shop.answersLost.set(1);
-        logIn(page, address);
-        page.navigate(address + CUSTOMER);
+    void an_order_for_a_caller_is_placed_once_although_its_answer_is_lost() {
+        var caller = newCustomer("Kim Seoyeon");
+        var title = titleOf(merchant.addWine(6));
+        page.route(
+                matching("/api/customers/[^/]+/orders"),
+                route -> {
+                    route.fetch();
+                    route.abort();
+                },
+                new Page.RouteOptions().setTimes(1));
+        openAs("SUPPORT", "/console/customers/" + idOf(caller));
 
-        page.getByLabel("Find a wine").fill("Almaviva");
-        press(button(page, "Viña Almaviva 2020"), "Enter");
-        assertThat(page.getByLabel("Viña Almaviva 2020")).isFocused();
-        page.getByLabel("Viña Almaviva 2020").fill("2");
+        page.getByLabel("Find a wine").fill(title);
+        press(button(title), "Enter");
+        assertThat(page.getByLabel(title)).isFocused();
+        page.getByLabel(title).fill("2");
         page.getByLabel("Kim Seoyeon has asked for this order").check();
         page.keyboard().press("Enter");
 
         assertThat(page.locator("[role=status] .notice")).containsText("Set aside until");
-        assertThat(page.getByLabel("Viña Almaviva 2020")).isHidden();
-        assertThat(shop.orders).hasSize(before + 1);
+        assertThat(page.getByLabel(title)).isHidden();
+        assertThat(sentChanges()).hasSize(2);
+        assertThat(caller.login().get("/api/orders").body().get("content")).hasSize(1);
     }
 }

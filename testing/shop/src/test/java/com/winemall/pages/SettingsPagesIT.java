@@ -1,83 +1,66 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
-import java.util.List;
-import java.util.Map;
-
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class SettingsPagesIT {
+class SettingsPagesIT extends ConsoleTest {
 
-    private final FakeShop shop;
-    private final String address;
-
-    SettingsPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
-
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-        shop.role = "ADMIN";
-    }
+    private static final String SAVED = "Last changed by " + ADMINISTRATOR;
 
     @Test
-    void an_editor_cannot_overwrite_a_colleagues_change_and_the_history_has_both(Page page) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/settings/delivery");
-        var delivery = section(page, "Delivery");
+    void an_editor_cannot_overwrite_a_colleagues_change_and_the_history_has_both() {
+        restoreAfterTest("delivery", "pickup", "region");
+        var lee = newCustomer("Lee");
+        var staffPath = "/api/staff/" + idOf(lee);
+        merchant.afterTest(() -> merchant.login().delete(staffPath).expect(204));
+        var colleague = giveRole(lee.login(), "ADMIN");
+        openAsAdministrator("/console/settings/delivery");
+        var delivery = section("Delivery");
         delivery.getByLabel("Delivery cost").fill("4000");
-        shop.settings.save(
-                "Lee",
-                "delivery",
-                Map.of("offered", true, "cost", 2_500, "countries", List.of(), "zones", List.of()));
+        var theirs = ((ObjectNode) settings().get("delivery")).put("cost", 2_500);
+        colleague
+                .put(
+                        "/api/settings/delivery",
+                        Map.of("basedOn", settings().get("version"), "value", theirs))
+                .expect(200);
 
-        click(delivery, "Save");
+        button(delivery, "Save").click();
         assertThat(delivery.getByRole(AriaRole.ALERT)).containsText("Lee changed these settings");
         assertThat(delivery.getByLabel("Delivery cost")).hasValue("4000");
-        click(delivery, "Discard my changes");
+        button(delivery, "Discard my changes").click();
         assertThat(delivery.getByLabel("Delivery cost")).hasValue("2500");
         delivery.getByLabel("Free delivery from").fill("50000");
         delivery.getByLabel("Countries you deliver to").selectOption("KR");
-        click(delivery, "Save");
-        assertThat(delivery).containsText("Last changed by Kim");
+        save(delivery);
 
-        var pickup = section(page, "Pick-up");
-        click(pickup, "Add a store");
-        pickup.getByLabel("Name (English)").fill("Cellar door");
-        pickup.getByLabel("Address (English)").fill("1 Vine Road");
-        pickup.getByLabel("Opening hours (English)").fill("10-18");
-        pickup.getByLabel("Offer pick-up").check();
-        click(pickup, "Save");
-        assertThat(pickup).containsText("Last changed by Kim");
-        assertThat(shop.settings.get("pickup").at("/stores/0/name/ko").asString())
-                .isEqualTo("Cellar door");
+        var pickup = section("Pick-up");
+        button(pickup, "Add a store").click();
+        pickup.getByLabel("Name (English)").last().fill("Cellar door");
+        pickup.getByLabel("Address (English)").last().fill("1 Vine Road");
+        pickup.getByLabel("Opening hours (English)").last().fill("10-18");
+        save(pickup);
+        assertThat(settings().at("/pickup/stores/2/name/ko").asString()).isEqualTo("Cellar door");
 
-        page.navigate(address + "/console/settings");
-        var region = section(page, "Country and currency");
+        open("/console/settings");
+        var region = section("Country and currency");
         region.getByLabel("Days to return wine").fill("30");
         assertThat(region.getByLabel("Currency")).isDisabled();
-        click(region, "Save");
-        assertThat(region).containsText("Last changed by Kim");
-        assertThat(shop.settings.get("region").get("currency").asString()).isEqualTo("KRW");
+        save(region);
+        assertThat(settings().at("/region/currency").asString()).isEqualTo("KRW");
 
-        page.navigate(address + "/console/settings/history");
-        assertThat(page.locator("tbody tr"))
+        open("/console/settings/history");
+        assertThat(page.locator("tbody tr:nth-child(-n+4)"))
                 .containsText(
                         new String[] {
                             "Days to return wine: 7 → 30",
@@ -87,57 +70,80 @@ class SettingsPagesIT {
                         });
     }
 
+    /// The first order fixes the currency for all other tests, so the shop does not get this
+    /// change.
     @Test
-    void choosing_france_proposes_its_currency_zone_vat_and_days(Page page) {
-        shop.settings.regionFixed = false;
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/settings");
-        var region = section(page, "Country and currency");
+    void choosing_france_proposes_its_currency_zone_vat_and_days() {
+        alter("/api/settings", view -> ((ObjectNode) view).put("regionFixed", false));
+        answer("/api/settings/region", () -> merchant.read("/api/settings"));
+        openAsAdministrator("/console/settings");
+        var region = section("Country and currency");
 
         region.locator("[name=country]").selectOption("FR");
         assertThat(region.getByLabel("Days to return wine")).hasValue("14");
-        click(region, "Save");
+        var request = page.waitForRequest("**/api/settings/region", button(region, "Save")::click);
 
-        assertThat(region).containsText("Last changed by Kim");
-        assertThat(shop.settings.get("region").toString())
-                .contains("FR", "EUR", "Europe/Paris", "14");
-        assertThat(shop.settings.get("vat").get("percent").asInt()).isEqualTo(20);
+        assertThat(request.postData())
+                .contains(
+                        "\"FR\"",
+                        "\"EUR\"",
+                        "Europe/Paris",
+                        "\"withdrawalDays\":14",
+                        "\"vatPercent\":20");
     }
 
     @Test
-    void zones_are_saved_with_their_postal_codes_and_their_prices_by_bottles(Page page) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/settings/delivery");
-        var delivery = section(page, "Delivery");
+    void zones_are_saved_with_their_postal_codes_and_their_prices_by_bottles() {
+        restoreAfterTest("delivery");
+        openAsAdministrator("/console/settings/delivery");
+        var delivery = section("Delivery");
 
-        click(delivery, "Add a zone");
+        button(delivery, "Add a zone").click();
         delivery.getByLabel("Name of the zone").fill("World");
         delivery.getByLabel("Delivery cost").fill("40000");
-        click(delivery, "Add a zone");
+        button(delivery, "Add a zone").click();
         var islands = delivery.locator("fieldset").nth(1);
         islands.getByLabel("Name of the zone").fill("Islands");
         islands.getByLabel("Countries").selectOption("KR");
         islands.getByLabel("Postal codes").fill("63, 40200..40240,");
         islands.getByLabel("Up to this many bottles").fill("6");
         islands.getByLabel("Delivery cost").fill("6000");
-        click(islands, "Add a price");
+        button(islands, "Add a price").click();
         islands.getByLabel("Delivery cost").nth(1).fill("9000");
-        click(delivery, "Save");
+        save(delivery);
 
-        assertThat(delivery).containsText("Last changed by Kim");
         assertThat(islands.getByLabel("Postal codes")).hasValue("63, 40200..40240");
-        page.navigate(address + "/console/settings/history");
-        assertThat(page.locator("tbody tr"))
+        open("/console/settings/history");
+        assertThat(page.locator("tbody tr").first())
                 .containsText(
                         "World (all other countries; 40,000 won), Islands (South Korea, 63, 40200..40240; 6,000 won for up to 6 bottles; 9,000 won)");
     }
 
-    private static Locator section(Page page, String name) {
-        return page.getByRole(
-                AriaRole.REGION, new Page.GetByRoleOptions().setName(name).setExact(true));
+    /// The shop has an order in these tests, so that its currency is fixed.
+    @BeforeEach
+    void place_an_order_unless_there_is_one() {
+        if (!merchant.read("/api/settings").get("regionFixed").asBoolean()) {
+            shop.newShopper().order(merchant.addWine(1), 1).cancel();
+        }
     }
 
-    private static void click(Locator section, String button) {
-        section.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(button)).click();
+    private void restoreAfterTest(String... sections) {
+        for (var section : sections) {
+            merchant.changeSettings(section, _ -> {});
+        }
+    }
+
+    private JsonNode settings() {
+        return merchant.read("/api/settings").get("settings");
+    }
+
+    private void save(Locator section) {
+        assertThat(send(button(section, "Save")).ok()).isTrue();
+        assertThat(section).containsText(SAVED);
+    }
+
+    private Locator section(String name) {
+        return page.getByRole(
+                AriaRole.REGION, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 }

@@ -2,61 +2,69 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.pages.Console.openAction;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Page;
-
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.JsonNode;
 
-import java.util.List;
-
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class WebhookPagesIT {
+class WebhookPagesIT extends ConsoleTest {
 
-    private final FakeShop shop;
-    private final String address;
-
-    WebhookPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+    private HttpServer busyProgram;
 
     @BeforeEach
-    void open_the_shop() {
-        shop.open();
-        shop.role = "ADMIN";
+    void start_a_program_that_is_busy() throws IOException {
+        busyProgram = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        busyProgram.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(503, -1);
+                    exchange.close();
+                });
+        busyProgram.start();
+    }
+
+    @AfterEach
+    void stop_the_program() {
+        busyProgram.stop(0);
     }
 
     @Test
-    void an_administrator_adds_a_webhook_and_sends_a_message_again_and_a_test(Page page) {
-        StorefrontIT.logIn(page, address);
-        page.navigate(address + "/console/integrations");
+    void an_administrator_adds_a_webhook_and_sends_a_message_again_and_a_test() {
+        var name = unique("Books");
+        openAsAdministrator("/console/integrations");
         var form = openAction(page, "Add a webhook");
-        form.getByLabel("Program").fill("Books");
-        form.getByLabel("Web address").fill("https://books.example");
+        form.getByLabel("Program").fill(name);
+        form.getByLabel("Web address")
+                .fill("http://127.0.0.1:" + busyProgram.getAddress().getPort());
         form.getByLabel("Stock").uncheck();
-        button(page, "Add the webhook").click();
-        assertThat(page.getByLabel("Signing secret")).hasValue("whsec_first");
-        assertThat(shop.webhooks.added)
-                .containsEntry("topics", List.of("ORDERS", "PAYMENTS", "REFUNDS", "SALES"));
+        button("Add the webhook").click();
+        assertThat(page.getByLabel("Signing secret")).hasValue(Pattern.compile("^whsec_.+"));
+        var path = link(name).getAttribute("href").replace("/console/", "/api/");
+        merchant.afterTest(() -> merchant.login().delete(path).expect(204));
+        assertThat(merchant.read(path).get("topics").valueStream().map(JsonNode::asString))
+                .containsExactlyInAnyOrder("ORDERS", "PAYMENTS", "REFUNDS", "SALES");
 
-        link(page, "Invoices").click();
-        assertThat(page.getByText("The program is busy or down (503)")).isVisible();
-        button(page, "Send again").click();
-        button(page, "Send now").click();
-        assertThat(page.locator("td .badge")).hasText("Waiting");
+        merchant.post(path + "/tests", Map.of());
+        eventually()
+                .until(() -> merchant.read(path + "/deliveries").findValue("httpStatus") != null);
+        link(name).click();
+        var refused = row("The program is busy or down (503)").first();
+        button(refused, "Send again").click();
+        page.waitForResponse("**/resend", button("Send now")::click);
+        assertThat(page.locator("td .badge").last()).hasText("Waiting");
 
         openAction(page, "Send a test");
-        button(page, "Send now").click();
+        button("Send now").click();
         assertThat(page.locator(".notice.success")).containsText("Sending has begun");
     }
 }

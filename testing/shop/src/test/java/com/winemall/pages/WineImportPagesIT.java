@@ -1,122 +1,203 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.link;
-import static com.winemall.pages.StorefrontIT.logIn;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.FilePayload;
-
+import com.winemall.shop.Wine;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The console's import of wines in a real browser.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class WineImportPagesIT {
+class WineImportPagesIT extends ConsoleTest {
 
     private static final String PAGE = "/console/wine-import";
+    private static final String JOBS = "/api/products/imports/jobs";
 
-    private final FakeShop shop;
-    private final String address;
+    private final String producer = unique("Maison");
 
-    WineImportPagesIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
+    /// The shop ends a small import before the page can show its progress. While this has fields,
+    /// the page sees the latest import with them, and as not ended.
+    private final Map<String, Object> progress = new HashMap<>();
 
     @BeforeEach
-    void open_the_shop() {
-        shop.open();
-        shop.role = "ADMIN";
+    void show_the_progress_and_archive_the_imported_wines() {
+        alter(
+                JOBS,
+                jobs -> {
+                    if (!progress.isEmpty() && jobs.path(0) instanceof ObjectNode latest) {
+                        progress.forEach(latest::putPOJO);
+                        latest.remove("endedAt");
+                    }
+                });
+        merchant.afterTest(() ->
+                imported().forEach(wine -> archiveAfterTest(new Wine(wine.get("id").asString()))));
     }
 
     @Test
-    void a_file_of_wines_shows_what_it_changes_before_it_is_imported(Page page) {
-        chooseFile(page);
+    void a_file_of_wines_shows_what_it_changes_before_it_is_imported() {
+        var sku = unique("EX");
+        var known =
+                merchant.addWine(
+                        1,
+                        Map.of(
+                                "producer",
+                                producer,
+                                "name",
+                                "Clos du Merle",
+                                "vintage",
+                                2019,
+                                "sku",
+                                sku,
+                                "price",
+                                45_000));
+        chooseFile(
+                """
+                SKU,Producer,Name,Vintage,Type,Country,Price,Alcohol
+                %1$s,%2$s,Clos du Merle,2019,Red,France,50000,13
+                ,%2$s,Eau de Merle,2019,Red,France,50000,96
+                %1$s,%2$s,Clos du Merle,2020,Red,France,30000,13
+                ,%2$s,포도주,2020,Red,France,30000,13
+                """
+                        .formatted(sku, producer));
         page.getByLabel("Multiply the file's prices by").fill("1.3");
         page.getByText("Show the preview").click();
 
-        assertThat(page.getByText("Would add 1,199 and change 1.")).isVisible();
-        assertThat(page.getByText("Price: 45,000 won → 50,000 won")).isVisible();
-        assertThat(page.getByText("“Vodka” is not allowed. Write red, white")).isVisible();
-        assertThat(shop.wineImports.files).isEmpty();
-        page.getByText("Import 1,200 wines").click();
+        assertThat(page.getByText("Would add 2 and change 1.")).isVisible();
+        assertThat(page.getByText("Price: 45,000 won → 65,000 won")).isVisible();
+        assertThat(page.getByText("“96.00” is not allowed. Write a percentage")).isVisible();
+        assertThat(imported()).hasSize(1);
+        progress.putAll(
+                Map.of("status", "RUNNING", "created", 199, "changed", 1, "waiting", 1_000));
+        button("Import 3 wines").click();
         assertThat(page.getByLabel("Progress of the import")).hasAttribute("value", "200");
-        assertThat(shop.wineImports.files)
-                .containsExactly(
-                        "titleRow=1&columns=name:1,price:2&priceFactor=1.3&forSale=true&asDrafts=true name\n포도주");
-        page.getByText("Stop the import").click();
+        eventually().until(() -> merchant.read(JOBS).get(0).has("endedAt"));
+        assertThat(merchant.read(known.path()).get("price").asInt()).isEqualTo(65_000);
+        assertThat(
+                        imported().stream()
+                                .map(it ->
+                                        it.get("name").asString()
+                                                + " "
+                                                + it.get("status").asString()))
+                .containsExactlyInAnyOrder(
+                        "Clos du Merle PUBLISHED", "Clos du Merle DRAFT", "포도주 DRAFT");
+
+        page.route(
+                "**/cancellation",
+                route -> {
+                    alter(
+                            JOBS,
+                            jobs ->
+                                    ((ObjectNode) jobs.get(0))
+                                            .put("status", "CANCELLED")
+                                            .put("waiting", 1_000));
+                    route.resume();
+                });
+        button("Stop the import").click();
         assertThat(page.getByText("The import was stopped with 1,000 rows to go.")).isVisible();
-        assertThat(page.getByText("with the number EX-1-2020")).isVisible();
+        assertThat(page.getByText("with the number " + sku + "-2020")).isVisible();
     }
 
     @Test
-    void the_import_gets_all_answers_and_cannot_start_before_the_preview_has_them(Page page) {
-        chooseFile(page);
-        button(page, "Show the preview").click();
+    void the_import_gets_all_answers_and_cannot_start_before_the_preview_has_them() {
+        // The shop remembers the answers for a file with the same titles.
+        chooseFile(
+                """
+                Producer;Name;Type;Country;Size;Price;%2$s
+                %1$s;Les Merles;Eigenbau;France;75cl;59.000;
+                %1$s;Les Grives;Hausmarke;France;150cl;650.000;
+                %1$s;Pauillac;;France;75cl;60.000;
+                """
+                        .formatted(producer, unique("Shelf")));
+        button("Show the preview").click();
         assertThat(page.getByText("2 questions are open.")).isVisible();
         assertThat(page.getByText("750 ml to 1.5 L").first()).isVisible();
-        assertThat(page.getByText("“Red” is assumed")).isVisible();
+        assertThat(page.getByLabel("Which mark").locator(":checked"))
+                .hasText("Comma: 59,000 won to 650,000 won");
         List<Route> held = new ArrayList<>();
         page.route("**/imports/preview?*", held::add, new Page.RouteOptions().setTimes(1));
 
-        page.getByLabel("Which mark").selectOption("Comma: 59,000 won to 650,000 won");
-        page.getByLabel("What does “Sauternes” mean?").selectOption("Dessert");
+        page.getByLabel("What does “Eigenbau” mean?").selectOption("White");
+        page.getByLabel("What does “Hausmarke” mean?").selectOption("Dessert");
         page.waitForCondition(() -> !held.isEmpty());
-        assertThat(button(page, "Import 1,200 wines")).isDisabled();
+        assertThat(page.locator("button:text-matches('^Import ')")).isDisabled();
         held.getFirst().resume();
 
         assertThat(page.getByText("No question is open.")).isVisible();
+        assertThat(page.getByText("“Red” is assumed")).isVisible();
         page.getByLabel("New wines arrive").selectOption("Published and on sale");
-        button(page, "Import 1,200 wines").click();
-        assertThat(page.getByLabel("Progress of the import")).isVisible();
-        assertThat(shop.wineImports.files.getFirst())
-                .contains("&answers=mark:COMMA,sweet:DESSERT&forSale=true&asDrafts=false ");
+        startImport("Import 3 wines");
+        assertThat(
+                        imported().stream()
+                                .map(it ->
+                                        Stream.of("type", "price", "forSale")
+                                                .map(field -> it.get(field).asString())
+                                                .toList()))
+                .containsExactlyInAnyOrder(
+                        List.of("WHITE", "59000", "true"),
+                        List.of("DESSERT", "650000", "true"),
+                        List.of("RED", "60000", "true"));
     }
 
     @Test
-    void an_import_is_published_and_undone_except_for_an_ordered_wine(Page page) {
-        chooseFile(page);
-        button(page, "Show the preview").click();
-        button(page, "Import 1,200 wines").click();
-        button(page, "Stop the import").click();
+    void an_import_is_published_and_undone_except_for_an_ordered_wine() {
+        chooseFile(
+                """
+                Producer,Name,Type,Country,Price,Stock
+                %1$s,Les Merles,Red,France,59000,6
+                %1$s,Les Grives,Red,France,59000,6
+                """
+                        .formatted(producer));
+        button("Show the preview").click();
+        startImport("Import 2 wines");
+        var latest = page.locator(".import-job").first();
 
-        button(page, "Publish 199 wines").click();
-        assertThat(page.getByText("Publishing: 0 of 199")).isVisible();
-        shop.wineImports.end(Map.of("status", "CANCELLED", "drafts", 0));
-        button(page, "Undo the import").click();
-        page.locator("dialog[open] .danger").click();
-        assertThat(page.getByText("Undoing: 0 of 200")).isVisible();
-        shop.wineImports.end(Map.of("status", "UNDONE", "undone", 199, "kept", 1));
+        button(latest, "Publish 2 wines").waitFor();
+        progress.putAll(Map.of("status", "PUBLISHING", "drafts", 2));
+        button(latest, "Publish 2 wines").click();
+        assertThat(latest).containsText("Publishing: 0 of 2");
+        progress.clear();
+        button(latest, "Undo the import").click();
+        var ordered = new Wine(imported().getFirst().get("id").asString());
+        shop.newShopper().order(ordered, 1).awaitStatus("NOTPAYED");
+        progress.putAll(Map.of("status", "UNDOING", "undone", 0, "kept", 0));
+        dialog().locator(".danger").click();
+        assertThat(latest).containsText("Undoing: 0 of 2");
+        progress.clear();
 
-        assertThat(page.getByText("undone for 199 wines, and 1 was kept.")).isVisible();
-        assertThat(link(page, "Domaine Exemple Chambolle-Musigny Les Merles 2022")).isVisible();
-        assertThat(page.getByText("A customer has ordered it.")).isVisible();
+        assertThat(latest).containsText("undone for 1 wine, and 1 was kept.");
+        assertThat(link(titleOf(ordered))).isVisible();
+        assertThat(latest).containsText("A customer has ordered it.");
         assertThat(Accessibility.faults(page, address, List.of(PAGE), "ko", ColorScheme.LIGHT))
                 .isEmpty();
     }
 
-    private void chooseFile(Page page) {
-        logIn(page, address);
-        page.navigate(address + PAGE);
-        page.getByLabel("Import a list of wines")
-                .setInputFiles(
-                        new FilePayload("wines.csv", "text/csv", "name\n포도주".getBytes(UTF_8)));
+    private void chooseFile(String text) {
+        openAsAdministrator(PAGE);
+        page.getByLabel("Import a list of wines").setInputFiles(csv(text));
+    }
+
+    /// Returns when the import has ended.
+    private void startImport(String button) {
+        button(button).click();
+        assertThat(button(button)).isHidden();
+        eventually().until(() -> merchant.read(JOBS).get(0).has("endedAt"));
+    }
+
+    private List<JsonNode> imported() {
+        var path = "/api/products?status=DRAFT,PUBLISHED&producer=" + producer;
+        return merchant.read(path).get("content").valueStream().toList();
     }
 }
