@@ -2,7 +2,6 @@ import type { Api } from "./api";
 import { isLanguageChosen, speak } from "./language";
 import { go, inShop, load } from "./router";
 import { call, get, isLoggedIn } from "./session";
-import { shop } from "./shop";
 import { createStore } from "./store";
 
 export type Member = Api["Profile"];
@@ -40,9 +39,9 @@ export const adultCheck = () =>
 export async function enter(then: string | null) {
   const member = await get("/api/users/me");
   remember(member);
-  // Until the shop has opened, the pages stay in the browser's language, because the first
-  // administrator never chose the language of their account.
-  if (shop.open && !isLanguageChosen()) speak(member.locale);
+  // Staff keep the browser's language. The first administrator and invited colleagues got their
+  // accounts without choosing a language.
+  if (member.role === "CUSTOMER" && !isLanguageChosen()) speak(member.locale);
   load(inShop(then));
 }
 

@@ -118,7 +118,7 @@ export function OpeningPage() {
 
 /**
  * The first administrator never chose the language of their account. While the shop is set up, the
- * account takes the language of the console, so that mails and later logins use it, too.
+ * account takes the language of the console, so that its mails use it, too.
  */
 function AccountLanguage() {
   const { problem, run } = useAction();

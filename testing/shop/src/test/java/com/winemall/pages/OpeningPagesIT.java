@@ -1,126 +1,123 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-
+import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
-import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Opening;
-
-import org.junit.jupiter.api.AutoClose;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.node.ObjectNode;
 
-import java.util.List;
-
-/// A shop from its first start to its opening.
-@FakeShopTest
-@ExtendWith(Chromium.class)
+/// A shop from its first start to its opening. The tests' shop has been open and has orders, so the
+/// steps that only a new shop lacks are changed in the browser.
 @Tag("slow")
-class OpeningPagesIT {
+class OpeningPagesIT extends ConsoleTest {
 
-    private final FakeShop shop;
-    private final String address;
-    @AutoClose private final GatewaySettings settings;
-
-    OpeningPagesIT(FakeShop shop, CurrentSettings settings, @LocalServerPort int port) {
-        this.shop = shop;
-        this.settings = new GatewaySettings(settings);
-        this.address = "http://localhost:" + port;
-    }
+    private List<String> gapsOfNewShop = List.of("SELLER", "REGION", "TERMS", "TRIAL_ORDER");
+    private Map<String, ?> trialOrder = Map.of();
+    private boolean isKeyRefused = true;
 
     @Test
-    void visitors_wait_while_the_administrator_works_through_the_checklist(Page page) {
-        shop.open();
-        shop.role = "ADMIN";
-        shop.opening.gaps = List.of("SELLER", "REGION", "TERMS", "TRIAL_ORDER");
-        shop.opening.payments = "KEY_REFUSED";
-        settings.set(new Opening(false));
+    void visitors_wait_while_the_administrator_works_through_the_checklist() {
+        var wine = merchant.addWine(1);
+        hideTheShop();
+        showTheStepsOfANewShop();
 
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        assertThat(heading(page, "Opening soon")).isVisible();
-        StorefrontIT.logInWithForm(page, address);
+        open("/products/" + wine.id());
+        assertThat(heading("Opening soon")).isVisible();
+        logInWithForm(merchant.login());
         assertThat(page.getByText("Only staff can see the wines")).isVisible();
 
-        page.navigate(address + "/console");
-        assertThat(step(page, "Who sells")).containsText("Still missing: phone number");
-        assertThat(step(page, "Payments")).containsText("Stripe refuses the shop's key");
-        assertThat(step(page, "First wines")).containsText("Done");
-        assertThat(link(page, "Place a trial order")).hasCount(0);
-        assertThat(button(page, "Open the shop")).isDisabled();
+        open("/console");
+        assertThat(step("Who sells")).containsText("Still missing: phone number");
+        assertThat(step("Payments")).containsText("Stripe refuses the shop's key");
+        assertThat(step("First wines")).containsText("Done");
+        assertThat(link("Place a trial order")).hasCount(0);
+        assertThat(button("Open the shop")).isDisabled();
 
-        shop.opening.payments = "WORKS";
-        button(page, "Ask the payment provider again").click();
-        button(page, "Send a test email").click();
-        assertThat(step(page, "Email")).containsText("was sent to seoyeon@example.com");
-        assertThat(step(page, "Payments")).containsText("Done");
+        isKeyRefused = false;
+        button("Ask the payment provider again").click();
+        assertThat(send(button("Send a test email")).ok()).isTrue();
+        assertThat(step("Email")).containsText("was sent to " + merchant.login().email());
+        assertThat(step("Payments")).containsText("Done");
 
-        shop.opening.gaps = List.of("TRIAL_ORDER");
+        gapsOfNewShop = List.of("TRIAL_ORDER");
         page.reload();
-        assertThat(step(page, "Country and currency")).containsText("No VAT rate is set");
-        link(page, "Place a trial order").click();
-        StorefrontIT.checkOut(page);
-        assertThat(button(page, "Order for")).isVisible();
+        assertThat(step("Country and currency")).containsText("No VAT rate is set");
+        link("Place a trial order").click();
+        checkOut();
+        assertThat(button("Order for")).isVisible();
 
-        shop.opening.gaps = List.of();
-        shop.opening.trialOrderStatus = "PREPARING";
-        link(page, "Back to the checklist").click();
-        assertThat(step(page, "A trial order")).containsText("cancel it");
-        page.route("**/api/settings/opening", this::open);
-        button(page, "Open the shop").click();
-        assertThat(heading(page, "Sales today")).isVisible();
+        gapsOfNewShop = List.of();
+        trialOrder = Map.of("id", UUID.randomUUID(), "status", "PREPARING", "paymentFailed", false);
+        link("Back to the checklist").click();
+        assertThat(step("A trial order")).containsText("cancel it");
+        button("Open the shop").click();
+        assertThat(heading("Sales today")).isVisible();
         assertThat(page.getByText("has not opened yet")).hasCount(0);
 
         // From now on, the newest order is a customer's.
-        page.navigate(address + "/console/opening");
-        assertThat(step(page, "A trial order")).containsText("needs no further trial order");
-        assertThat(link(page, "Follow the order")).hasCount(0);
+        open("/console/opening");
+        assertThat(step("A trial order")).containsText("needs no further trial order");
+        assertThat(link("Follow the order")).hasCount(0);
     }
 
     @Test
-    void the_first_administrator_keeps_the_language_of_the_browser(Page page) {
-        shop.open();
-        shop.role = "ADMIN";
-        settings.set(new Opening(false));
-        page.route("**/api/users/me", OpeningPagesIT::answerWithKoreanAccount);
-        StorefrontIT.logInWithForm(page, address);
+    void the_account_of_the_first_administrator_takes_the_language_of_the_browser() {
+        hideTheShop();
 
-        var change =
-                page.waitForRequest(
-                        request -> request.method().equals("PATCH"),
-                        () -> page.navigate(address + "/console"));
+        signInWithKoreanAccount();
 
-        assertThat(change.postData()).isEqualTo("{\"locale\":\"en\"}");
-        assertThat(heading(page, "Opening checklist")).isVisible();
+        assertThat(heading("Opening checklist")).isVisible();
+        page.waitForCondition(() -> sentChanges().contains("/api/users/me {\"locale\":\"en\"}"));
+        eventually().until(() -> languageOfAccount().equals("en"));
     }
 
-    private static void answerWithKoreanAccount(Route route) {
-        var account =
-                """
-                {"id":"a1","name":"Administrator","email":"owner@shop.test","role":"ADMIN",
-                 "locale":"ko","emailConfirmed":true,"adult":true}
-                """;
-        route.fulfill(
-                new Route.FulfillOptions().setContentType("application/json").setBody(account));
+    @Test
+    void
+            the_administrator_of_a_shop_that_was_open_from_the_start_keeps_the_language_of_the_browser() {
+        signInWithKoreanAccount();
+
+        assertThat(heading("Sales today")).isVisible();
     }
 
-    private void open(Route route) {
-        assertThat(route.request().postData())
-                .isEqualTo("{\"basedOn\":0,\"value\":{\"open\":true}}");
-        shop.opening.settings = shop.opening.settings.with(new Opening(true));
-        settings.set(new Opening(true));
-        route.fulfill(new Route.FulfillOptions().setBody("{}"));
+    private void signInWithKoreanAccount() {
+        assertThat(languageOfAccount()).isEqualTo("ko");
+        open("/console");
+        page.getByLabel("Email address").fill(merchant.login().email());
+        page.getByLabel("Password").fill(merchant.login().password());
+        button("Sign in").click();
     }
 
-    private static Locator step(Page page, String title) {
+    private String languageOfAccount() {
+        return merchant.read("/api/users/me").get("locale").asString();
+    }
+
+    private void showTheStepsOfANewShop() {
+        alter(
+                "/api/opening",
+                answer -> {
+                    var checklist = (ObjectNode) answer;
+                    checklist.putPOJO("gaps", gapsOfNewShop);
+                    checklist.putPOJO("missingParticulars", List.of("phone"));
+                    checklist.putPOJO("trialOrder", trialOrder.isEmpty() ? null : trialOrder);
+                });
+        alter(
+                "/api/opening/payments",
+                provider -> {
+                    if (isKeyRefused) {
+                        ((ObjectNode) provider)
+                                .put("provider", "STRIPE")
+                                .put("state", "KEY_REFUSED");
+                    }
+                });
+    }
+
+    private Locator step(String title) {
         return page.locator(".opening li:has(h2:text-is('" + title + "'))");
     }
 }
