@@ -1,221 +1,296 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.shop.Shop.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.options.ScreenshotAnimations;
-import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Look;
-import com.winemall.settings.Opening;
-
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
+import com.winemall.shop.Wine;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Creates the screenshots of the README and the merchant's guide, and the pictures of links to
-/// wines without a photo.
-@FakeShopTest
-@ExtendWith(Chromium.class)
+/// wines without a photo. The screenshots follow a new mall through its first month, so this class
+/// needs a shop of its own, and its tests have an order.
 @EnabledIfSystemProperty(named = "winemall.pictures.write", matches = "true")
 @Tag("by-name")
-class PicturesIT {
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PicturesIT extends ConsoleTest {
 
     private static final Path PICTURES = Path.of("../../docs/pictures");
-    private static final String CLOUDY_BAY = "018f0000-0000-7000-8000-000000000002";
-    private static final String PAID = "018f0000-0000-7000-8000-00004c2e91b7";
+    private static final Map<String, ?> HOME =
+            deliveryTo("Kim Seoyeon", "010-0000-0000", "110 Sejong-daero, Jung-gu, Seoul");
 
-    private final FakeShop shop;
-    private final String address;
-    @AutoClose private final GatewaySettings settings;
+    /// The orders of each day, up to today. The sample release is still open after these days.
+    private static final List<Integer> ORDERS_PER_DAY =
+            List.of(
+                    1, 1, 2, 1, 0, 1, 1, 2, 3, 2, 1, 0, 1, 2, 1, 3, 2, 1, 1, 0, 2, 2, 3, 2, 1, 1, 3,
+                    7);
 
-    PicturesIT(FakeShop shop, CurrentSettings settings, @LocalServerPort int port) {
-        this.shop = shop;
-        this.settings = new GatewaySettings(settings);
-        this.address = "http://localhost:" + port;
-    }
+    private static final List<String> BEST_SELLERS =
+            List.of(
+                    "Almaviva",
+                    "Tignanello",
+                    "Talbot",
+                    "Bollinger",
+                    "Caymus",
+                    "Ruinart",
+                    "Melchor");
 
-    /// The shop of the other tests has an odd name and many faults, which no picture should show.
+    /// The pictures show a shop whose servers have the same time, as they do outside of tests.
     @BeforeEach
-    void open_an_ordinary_shop() {
-        // Opening the shop does not restore the order of its wines.
-        shop.wines.clear();
-        shop.open();
-        settings.set(new Look("WineMall", null, null, null, null));
-        shop.console.setResponse(
-                "/api/sagas/summary", Map.of("open", List.of(), "minutes", List.of()));
-        List.of(
-                        "/api/dead-letters",
-                        "/api/notifications",
-                        "/api/payments/differences",
-                        "/api/audit/findings",
-                        "/api/replenishments")
-                .forEach(path -> shop.console.list(path).clear());
+    void hide_that_the_clock_was_advanced() {
+        alter(
+                "/api/databases",
+                all ->
+                        all.get("databases")
+                                .forEach(it -> it.withArray("differingClocks").removeAll()));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "shelf,   /,                  1280, 1060, en, LIGHT",
-        "wine,    /products/WINE,     390,  844,  ko, LIGHT",
-        "release, /events/open,       390,  844,  en, LIGHT",
-        "order,   /orders/UNPAID,     390,  844,  en, DARK"
-    })
-    void storefront(
-            String name,
-            String path,
-            int width,
-            int height,
-            String language,
-            ColorScheme scheme,
-            Page page) {
-        StorefrontIT.logIn(page, address);
-        page.evaluate("language => localStorage.setItem('language', language)", language);
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-        page.setViewportSize(width, height);
-
-        page.navigate(
-                address
-                        + path.replace("WINE", FakeShop.ALMAVIVA)
-                                .replace("UNPAID", FakeShop.UNPAID));
+    @Test
+    @Order(1)
+    void shelf() {
+        page.setViewportSize(1280, 1100);
+        open("/");
 
         assertThat(page.locator("main img").first()).isVisible();
-        save(page, name);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "today,   /console,                                         742",
-        "wines,   /console/stock,                                   684",
-        "sales,   /console/sales?from=2026-03-01&until=2026-03-30,  810"
-    })
-    void console(String name, String path, int height, Page page) {
-        // These pages ask for the scarcest wines first, and the fake does not sort.
-        var scarcestFirst =
-                shop.wines.values().stream()
-                        .sorted(Comparator.comparingInt(wine -> (int) wine.get("available")))
-                        .toList();
-        shop.wines.clear();
-        scarcestFirst.forEach(wine -> shop.wines.put(FakeShop.text(wine, "id"), wine));
-
-        openConsole(page, path, height);
-
-        save(page, "console-" + name);
+        save("shelf");
     }
 
     @Test
-    void open_release(Page page) {
-        var holders = shop.console.list("/api/events/open/holders");
-        var first = holders.removeFirst();
-        for (int number = 13; number <= 17; number++) {
-            Map<String, Object> holder = new HashMap<>(first);
-            holder.putAll(Map.of("number", number, "orderId", UUID.randomUUID().toString()));
-            holders.add(holder);
-        }
+    @Order(1)
+    void wine() {
+        openOnPhone("/products/" + sample("Almaviva").id() + "?lang=ko");
 
-        openConsole(page, "/console/events/open", 644);
-
-        save(page, "console-release");
+        save("wine");
     }
 
     @Test
-    void checklist(Page page) {
-        shop.opening.gaps = List.of("TERMS", "TRIAL_ORDER");
-        shop.opening.settings =
-                shop.opening.settings.with(new Look("WineMall", null, null, null, null));
-        settings.set(new Opening(false));
+    @Order(1)
+    void release() {
+        var release =
+                merchant.read("/api/events?size=100")
+                        .get("content")
+                        .valueStream()
+                        .filter(it -> it.get("name").asString().startsWith("Sassicaia"))
+                        .findFirst()
+                        .orElseThrow();
+        logIn(newCustomer("Sora").login());
 
-        openConsole(page, "/console/opening", 920);
+        openOnPhone("/events/" + release.get("id").asString());
 
-        save(page, "console-checklist");
+        save("release");
     }
 
     @Test
-    void plan_of_a_release(Page page) {
-        shop.wines.get(FakeShop.ALMAVIVA).put("available", 60);
-        openConsole(page, "/console/events/new?wine=" + FakeShop.ALMAVIVA, 742);
+    @Order(2)
+    void order() {
+        var customer = newCustomer("Sora");
+        var order = customer.order(sample("Almaviva"), 2, Map.of("fulfilment", PICKUP));
+        logIn(customer.login());
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
 
-        page.getByLabel("Bottles", new Page.GetByLabelOptions().setExact(true)).fill("48");
+        openOnPhone("/orders/" + order.id());
+
+        save("order");
+        order.cancel();
+    }
+
+    @Test
+    @Order(3)
+    void checklist() {
+        hideTheShop();
+        merchant.changeSettings("look", look -> look.put("name", "WineMall"));
+
+        openConsole("/console/opening", 920);
+
+        assertThat(page.getByText("Give your shop its name")).isVisible();
+        save("console-checklist");
+    }
+
+    @Test
+    @Order(4)
+    void plan_of_a_release() {
+        openConsole("/console/events/new?wine=" + sample("Almaviva").id(), 742);
+
+        field("Bottles").fill("48");
 
         assertThat(page.locator(".release-preview")).containsText("48 bottles");
-        save(page, "console-plan");
+        save("console-plan");
     }
 
     @Test
-    void list_of_an_allocation(Page page) {
-        openConsole(page, "/console/allocations/" + FakeAllocations.ID, 860);
+    @Order(4)
+    void list_of_an_allocation() {
+        var rows = new StringBuilder();
+        int bottles = 3;
+        for (var name : List.of("Kim Seoyeon", "Lee Jun", "Park Sora")) {
+            var email = name.split(" ", 2)[1].toLowerCase(Locale.ROOT) + "@example.com";
+            signUp(name, email);
+            rows.append("%s\t%d\n".formatted(email, bottles--));
+        }
+        var start = shop.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.DAYS);
+        var terms =
+                Map.of(
+                        "kind",
+                        "ALLOCATION",
+                        "name",
+                        "Château Margaux 2015",
+                        "endsAt",
+                        start.plus(Duration.ofDays(7)));
+        var allocation = merchant.planSale(sample("Château Margaux"), 6, start, terms);
+        openConsole("/console/allocations/" + allocation.id(), 860);
 
-        page.getByLabel("Paste from your spreadsheet")
-                .fill("seoyeon@example.com\t3\njun@example.com\t2\nsora@example.com\t1");
+        page.getByLabel("Paste from your spreadsheet").fill(rows.toString().strip());
 
         assertThat(page.getByText("3 customers")).isVisible();
-        save(page, "console-allocation");
+        save("console-allocation");
     }
 
     @Test
-    void packing(Page page) {
-        var lines = List.of(line(FakeShop.ALMAVIVA, 2), line(CLOUDY_BAY, 3));
-        long subtotal = lines.stream().mapToLong(it -> (long) it.get("amount")).sum();
-        var home = FakeDeliveries.address("Kim Seoyeon", "2130 Hannuri-daero, Sejong");
-        shop.order(PAID, lines, subtotal, 0)
-                .putAll(
-                        Map.of(
-                                "status",
-                                "PREPARING",
-                                "customerId",
-                                FakeCustomers.KIM,
-                                "fulfilment",
-                                Map.of("type", "DELIVERY", "address", home)));
+    @Order(5)
+    void a_month_of_orders() {
+        var customers =
+                Stream.of("Lee Jun", "Park Sora", "Choi Minji").map(this::newCustomer).toList();
+        var wines = BEST_SELLERS.stream().map(this::sample).toList();
+        int sold = 0;
+        for (int day = 1; day <= ORDERS_PER_DAY.size(); day++) {
+            shop.advanceClockTo(atHour(1, 14));
+            for (int left = ORDERS_PER_DAY.get(day - 1); left > 0; left--, sold++) {
+                var customer = customers.get(day % customers.size());
+                var order = buy(customer, wines.get(sold % wines.size()), 1 + sold % 3, HOME);
+                if (day < ORDERS_PER_DAY.size()) {
+                    merchant.post(ship(order).path() + "/delivery", Map.of());
+                }
+            }
+        }
 
-        openConsole(page, "/console/packing/" + PAID, 440);
-
-        save(page, "console-packing");
+        assertThat(merchant.read("/api/today").at("/inShop/toPack").asInt())
+                .isEqualTo(ORDERS_PER_DAY.getLast());
     }
 
-    private Map<String, Object> line(String wineId, int quantity) {
-        var wine = shop.wines.get(wineId);
-        long price = ((Number) wine.get("price")).longValue();
-        return Map.of(
-                "productId",
-                wineId,
-                "name",
-                wine.get("title"),
-                "unitPrice",
-                price,
-                "quantity",
-                quantity,
-                "amount",
-                price * quantity,
-                "discount",
-                0);
+    @Test
+    @Order(6)
+    void sales() {
+        var today = LocalDate.ofInstant(shop.now(), SHOP_ZONE);
+        var first = today.minusDays(ORDERS_PER_DAY.size() - 1);
+
+        openConsole("/console/sales?from=%s&until=%s".formatted(first, today.minusDays(1)), 810);
+
+        assertThat(heading("By wine")).isVisible();
+        save("console-sales");
     }
 
-    private void openConsole(Page page, String path, int height) {
-        shop.role = "ADMIN";
-        StorefrontIT.logIn(page, address);
+    @Test
+    @Order(6)
+    void today() {
+        var customer = newCustomer("Kim Seoyeon");
+        newReturn(customer, sample("Tignanello"));
+        merchant.post(buy(customer, sample("Krug"), 1, PICKUP).path() + "/readiness", Map.of());
+        merchant.planSale(sample("Opus One"), 24, atHour(2, 19), Map.of("name", "Opus One 2019"));
+
+        openConsole("/console", 742);
+
+        assertThat(page.getByText("System: All is well")).isVisible();
+        save("console-today");
+    }
+
+    @Test
+    @Order(7)
+    void wines() {
+        openConsole("/console/stock", 684);
+
+        assertThat(link("Château Margaux 2015")).isVisible();
+        save("console-wines");
+    }
+
+    @Test
+    @Order(8)
+    void packing() {
+        var almaviva = sample("Almaviva");
+        var lines = List.of(almaviva.line(2), sample("Cloudy Bay").line(3));
+        var order =
+                newCustomer("Kim Seoyeon")
+                        .order(almaviva, 2, Map.of("lines", lines, "fulfilment", HOME))
+                        .pay();
+
+        openConsole("/console/packing/" + order.id(), 440);
+
+        assertThat(page.getByText("110 Sejong-daero")).isVisible();
+        save("console-packing");
+    }
+
+    @Test
+    @Order(9)
+    void open_release() {
+        var terms = Map.of("name", "Viña Almaviva 2020", "waitingLine", true);
+        var release = merchant.openSale(sample("Almaviva"), 48, terms);
+        var orders =
+                shop.newShoppers(17).stream().map(it -> it.orderOf(it.enter(release))).toList();
+        orders.subList(0, 12).forEach(order -> order.pay());
+        eventually()
+                .until(() -> merchant.read(release.path() + "/holders").get("content").size() == 5);
+
+        openConsole("/console/events/" + release.id(), 660);
+
+        assertThat(page.getByLabel("Set aside, not paid yet").locator("tbody tr")).hasCount(5);
+        assertThat(page.getByText("No customers have asked for more.")).isVisible();
+        assertThat(page.locator(".stats").first()).containsText("Sold");
+        assertThat(link("Viña Almaviva 2020")).isVisible();
+        save("console-release");
+    }
+
+    private Wine sample(String words) {
+        var found = merchant.read("/api/products?q=" + URLEncoder.encode(words, UTF_8));
+        return new Wine(found.at("/content/0/id").asString());
+    }
+
+    /// The customers of load tests have addresses that no picture should show.
+    private void signUp(String name, String email) {
+        var account = Map.of("email", email, "name", name, "password", UUID.randomUUID());
+        shop.gateway().post("/api/users", null, account).expect(201);
+        var token = awaitLink(email, "/confirm").split("token=", 2)[1];
+        shop.gateway().post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
+    }
+
+    private void openOnPhone(String path) {
+        page.setViewportSize(390, 844);
+        open(path);
+        assertThat(page.locator("main img").first()).isVisible();
+    }
+
+    private void openConsole(String path, int height) {
         page.setViewportSize(1280, height);
-        page.navigate(address + path);
+        openAsAdministrator(path);
         assertThat(page.locator("main h1")).isVisible();
     }
 
-    private static void save(Page page, String name) {
+    private void save(String name) {
         page.waitForLoadState(LoadState.NETWORKIDLE);
         page.evaluate("scrollTo(0, 0)");
         page.screenshot(
@@ -234,25 +309,23 @@ class PicturesIT {
         "DESSERT, Dessert",
         "FORTIFIED, Fortified"
     })
-    void bottle(String type, String name, Page page) throws IOException {
-        var wine = shop.wines.get(FakeShop.ALMAVIVA);
-        var names =
-                Map.of(
-                        "country",
-                        "",
-                        "region",
-                        "",
-                        "grapes",
-                        List.of(),
-                        "pairings",
-                        List.of(),
-                        "critics",
-                        List.of());
-        wine.put("localized", Map.of("en", names, "ko", names));
-        List.of("producer", "country", "region").forEach(field -> wine.put(field, ""));
-        wine.put("vintage", null);
-        wine.putAll(Map.of("type", type, "name", name));
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+    void bottle(String type, String name) throws IOException {
+        // The label names only the type. The shop accepts no wine without a producer or a country.
+        var id = "018f0000-0000-7000-8000-000000000001";
+        var wine = (ObjectNode) merchant.read(sample("Almaviva").path());
+        wine.put("id", id)
+                .put("type", type)
+                .put("name", name)
+                .put("producer", "")
+                .putNull("vintage");
+        Stream.concat(Stream.of(wine), wine.get("localized").valueStream())
+                .forEach(names ->
+                        ((ObjectNode) names)
+                                .put("country", "")
+                                .put("region", "")
+                                .putArray("grapes"));
+        answer("/api/products/" + id, () -> wine);
+        open("/products/" + id);
 
         var png =
                 page.locator(".bottle img")
