@@ -14,8 +14,6 @@
 
   <properties>
     <skipITs>false</skipITs>
-    <!-- This module has tests only, so only the jar with some of them is installed. -->
-    <allowIncompleteProjects>true</allowIncompleteProjects>
   </properties>
 
   <dependencies>
@@ -62,7 +60,7 @@
               <type>jar</type>
               <includeArtifactIds>simulators</includeArtifactIds>
               <includes>BOOT-INF/classpath.idx,BOOT-INF/classes/application.yaml</includes>
-              <outputDirectory>${project.build.testOutputDirectory}/simulators</outputDirectory>
+              <outputDirectory>${project.build.outputDirectory}/simulators</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -85,13 +83,6 @@
             <version>${surefire-tree-reporter.version}</version>
           </dependency>
         </dependencies>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
       </plugin>
     </plugins>
   </build>
