@@ -11,12 +11,10 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.starter.rewind.Rewinds;
 import com.winemall.test.TestTopic;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @CouponServiceTest
-@Tag("slow")
 class RewindIT {
 
     private final Mall mall;

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +13,6 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// The rules for all requests also hold for those that skip Spring's filters.
 @GatewayTest
-@Tag("slow")
 class DirectRoutesIT {
 
     private static final String[] OWN_PAGE = {"Sec-Fetch-Site", "same-origin"};

@@ -16,14 +16,12 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// Services with two instances.
 @GatewayTest
-@Tag("slow")
 class InstancesIT {
 
     private static final FakeService FIRST = FakeBackends.ORDERS;

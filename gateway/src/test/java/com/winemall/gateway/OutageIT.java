@@ -13,12 +13,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @GatewayTest
-@Tag("slow")
 class OutageIT {
 
     private final int port;

@@ -9,14 +9,12 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 @GatewayTest
-@Tag("slow")
 class RenewalsIT {
 
     private static final String PATH = "/api/session/refresh";

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -24,7 +23,6 @@ import org.springframework.context.Lifecycle;
 import reactor.core.publisher.Mono;
 
 @GatewayTest
-@Tag("slow")
 class WebSocketIT {
 
     private static final FakeFeed FEED = FakeBackends.ORDERS.feed();

@@ -34,7 +34,6 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -44,7 +43,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 ///
 /// The customer's address is unknown, so that the sender leaves the mails alone.
 @NotificationTest
-@Tag("slow")
 class ConsumerDeadlockIT {
 
     private final JdbcClient jdbc;

@@ -52,7 +52,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Reminders of releases and announcements, from the request to the mail provider.
 @NotificationTest
-@Tag("slow")
 class TellingCustomersIT {
 
     private static final String ADMIN = TestTokens.admin(SomeMails.newCustomer());

@@ -9,13 +9,11 @@ import com.winemall.test.OtherVersions;
 import com.winemall.test.TestClock;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Messages of older and newer versions of the other services.
 @OrderServiceTest
-@Tag("slow")
 class OtherVersionsIT {
 
     private final JdbcClient jdbc;

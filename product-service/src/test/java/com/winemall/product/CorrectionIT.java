@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +43,6 @@ import tools.jackson.databind.JsonNode;
 
 /// What staff do to the stock by hand.
 @ProductServiceTest
-@Tag("slow")
 class CorrectionIT {
 
     private final RestTestClient http;

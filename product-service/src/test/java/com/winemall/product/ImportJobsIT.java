@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,7 +27,6 @@ import tools.jackson.databind.JsonNode;
 
 /// The console's import of wines, which runs in the background.
 @ProductServiceTest
-@Tag("slow")
 class ImportJobsIT {
 
     private static final int TWO_BATCHES = 201;

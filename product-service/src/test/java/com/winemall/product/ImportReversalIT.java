@@ -24,7 +24,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -33,7 +32,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// What the merchant does after an import: publishing its drafts, and undoing it.
 @ProductServiceTest
-@Tag("slow")
 class ImportReversalIT {
 
     private static final byte[] NO_BODY = {};

@@ -11,7 +11,6 @@ import com.winemall.test.OtherVersions;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,7 +18,6 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Messages of older and newer versions of the other services.
 @ProductServiceTest
-@Tag("slow")
 class OtherVersionsIT {
 
     private final FactoryOrders factoryOrders;

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
@@ -29,7 +28,6 @@ import tools.jackson.databind.JsonNode;
 
 /// Wines as a CSV file, there and back.
 @ProductServiceTest
-@Tag("slow")
 class ProductFileIT {
 
     private static final MediaType CSV = MediaType.parseMediaType("text/csv");

@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,7 +48,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Replenishment requests, calls to the factory, and its deliveries.
 @ProductServiceTest
-@Tag("slow")
 class ReplenishmentIT {
 
     private static final byte[] SECRET = "a secret that is long enough for a test".getBytes(UTF_8);

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -25,7 +24,6 @@ import tools.jackson.databind.JsonNode;
 
 /// Filters with their counts, what a search understands, and the merchant's own terms.
 @ProductServiceTest
-@Tag("slow")
 class ShelfIT {
 
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));

@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -40,7 +39,6 @@ import tools.jackson.databind.JsonNode;
 
 /// Stock that a till reports. Each test has a wine of ten bottles.
 @ProductServiceTest
-@Tag("slow")
 class StockUpdateIT {
 
     private final CustomerId customer = new CustomerId(UUID.randomUUID());

@@ -8,7 +8,6 @@ import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 
 /// The photos, the tasting note, the food pairings and the scores of a wine.
 @ProductServiceTest
-@Tag("slow")
 class WineDetailsIT {
 
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +36,6 @@ import tools.jackson.databind.JsonNode;
 
 /// What customers and staff see of drafts and archived wines, and what they can order.
 @ProductServiceTest
-@Tag("slow")
 class WineStatusIT {
 
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));

@@ -12,12 +12,10 @@ import com.winemall.coupon.Mall;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 @CouponServiceTest
-@Tag("slow")
 class CampaignReportIT {
 
     private final Mall mall;

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Kubernetes itself checks fields, types, amounts and the pods' privileges.
-@Tag("slow")
 class ApiServerIT {
 
     /// The API groups that need `deploy/k8s/download-definitions`.

@@ -93,7 +93,6 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
 @ServiceTest
-@Tag("slow")
 class AdmissionServiceIT {
 
     @Autowired private Housekeeping housekeeping;

@@ -27,13 +27,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /// The scripts in Redis follow the clock that tests advance. The tests of the services rely on it.
 @ServiceTest
-@Tag("slow")
 class AdvancedClockIT {
 
     private static final Duration DAY = Duration.ofDays(1);

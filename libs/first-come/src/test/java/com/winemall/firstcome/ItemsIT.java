@@ -42,7 +42,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -50,7 +49,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Pools with several items.
 @ServiceTest
-@Tag("slow")
 class ItemsIT {
 
     private static final boolean ALL = false;

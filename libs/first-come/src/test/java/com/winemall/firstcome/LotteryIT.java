@@ -34,7 +34,6 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -44,7 +43,6 @@ import org.springframework.transaction.support.TransactionOperations;
 /// The opening of each pool has just passed, but a gateway still holds the entries from before it.
 /// So the tests decide when the draw begins, and need not wait for a clock.
 @ServiceTest
-@Tag("slow")
 class LotteryIT {
 
     private static final Duration WINDOW = Duration.ofMinutes(1);

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
@@ -37,7 +36,6 @@ import org.springframework.test.context.DynamicPropertySource;
 /// second.
 @ServiceTest
 @DirtiesContext
-@Tag("slow")
 class RedisRestartIT {
 
     @TempDir private static Path directory;

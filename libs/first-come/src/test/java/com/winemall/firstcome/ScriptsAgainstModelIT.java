@@ -41,7 +41,6 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /// Random calls of the scripts and of a simple model must have the same results.
 @NeedsBackends
-@Tag("slow")
 class ScriptsAgainstModelIT {
 
     private static final int GAMES = 100;

@@ -24,7 +24,6 @@ import org.springframework.data.redis.RedisSystemException;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /// Moves an address from one server to another. `ValkeyFailoverIT` has real replicas.
-@Tag("slow")
 class RedisIT {
 
     private static final RedisScript<?> COUNT =

@@ -52,7 +52,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// Halts the service's process between commit, sending and offset commit, and restarts it. No
 /// message may be lost, and no effect repeated.
 @NeedsBackends
-@Tag("slow")
 class CrashIT {
 
     private static final TestService.TopicNames TOPICS = new TestService.TopicNames("crash.");

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -29,7 +28,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Stops a service that is handling requests.
 @NeedsBackends
-@Tag("slow")
 class DrainIT {
 
     private static final TestService.TopicNames TOPICS = new TestService.TopicNames("drain.");

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -38,7 +37,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Outages of the database and of user-service, simulated by proxies.
 @NeedsBackends
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("slow")
 class OutageIT {
 
     private static final TestService.TopicNames TOPICS = new TestService.TopicNames("outage.");

@@ -32,7 +32,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
 @ServiceTest
-@Tag("slow")
 class PollConsumerIT {
 
     @AutoClose private static TestTopic<CouponCommand> commands;

@@ -29,7 +29,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +45,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Bounces and complaints that SES reports through SNS.
 @NotificationTest
-@Tag("slow")
 class BounceIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -10,12 +10,10 @@ import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @NotificationTest
-@Tag("slow")
 class DeadLetterDigestIT {
 
     private final DeadLetterDigest digest;

@@ -78,7 +78,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Restock notices, payment reminders and mails to staff.
 @NotificationTest
-@Tag("slow")
 class RestockServiceIT {
 
     private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);

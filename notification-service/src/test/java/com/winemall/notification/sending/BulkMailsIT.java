@@ -29,12 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The order in which mails are sent, and how many of them one customer can cause.
 @NeedsBackends
-@Tag("slow")
 class BulkMailsIT {
 
     private static final LocalizedText TEXT = LocalizedText.of("News", null);

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.dao.TransientDataAccessResourceException;
 
 @NeedsBackends
-@Tag("slow")
 class MailSenderIT {
 
     private final MailDatabase database = MailDatabase.empty();

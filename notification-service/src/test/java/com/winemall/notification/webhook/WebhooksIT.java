@@ -28,13 +28,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.json.JsonMapper;
 
 @NeedsBackends
-@Tag("slow")
 class WebhooksIT {
 
     private static final String OLD_KEY = "an-old-key-that-is-long-enough-for-a-test";

@@ -18,7 +18,6 @@ import com.winemall.test.TestTokens;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +27,6 @@ import org.springframework.web.client.RestClient;
 
 /// The clients of the audit against the real controllers, which this service has like any other.
 @OrchestratorServiceTest
-@Tag("slow")
 class AuditApiIT {
 
     private final TestClock clock;

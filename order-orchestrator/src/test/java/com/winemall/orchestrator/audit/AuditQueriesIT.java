@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.audit.AuditQueries;
 import com.winemall.orchestrator.OrchestratorServiceTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 @OrchestratorServiceTest
-@Tag("slow")
 class AuditQueriesIT {
 
     private final AuditQueries queries;

@@ -33,7 +33,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -43,7 +42,6 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Scheduled audits.
 @OrchestratorServiceTest
-@Tag("slow")
 class AuditScheduleIT {
 
     private static final AuditRule OF_ORDERS = AuditRule.DUE_ORDER_IS_HANDLED;

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,7 +26,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The life of a finding, from the audit that finds it to the one that resolves it.
 @OrchestratorServiceTest
-@Tag("slow")
 class FindingsIT {
 
     private static final AuditRule RULE = AuditRule.PAYMENT_MATCHES_PROVIDER;

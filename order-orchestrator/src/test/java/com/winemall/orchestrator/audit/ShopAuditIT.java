@@ -37,14 +37,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The audit of services that agree, that disagree, and that change during the audit.
 @OrchestratorServiceTest
-@Tag("slow")
 class ShopAuditIT {
 
     private static final Duration GRACE = Duration.ofSeconds(10);

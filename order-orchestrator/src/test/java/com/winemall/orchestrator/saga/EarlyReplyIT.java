@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,7 +31,6 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 /// after a redrive or a restored backup. It is stored until the saga exists, and does not block
 /// others.
 @OrchestratorServiceTest
-@Tag("slow")
 class EarlyReplyIT {
 
     private static final int ORDERS = 160;

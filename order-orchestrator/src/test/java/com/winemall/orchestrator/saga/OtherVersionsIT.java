@@ -20,12 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// During a rolling update, other services run in an older or a newer version.
 @OrchestratorServiceTest
-@Tag("slow")
 class OtherVersionsIT {
 
     private final TestClock clock;

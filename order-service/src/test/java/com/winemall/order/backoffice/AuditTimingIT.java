@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.test.TestClock;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -14,7 +13,6 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Each test is rolled back, so the sales of other tests stay as they are.
 @OrderServiceTest
-@Tag("slow")
 @Transactional
 class AuditTimingIT {
 

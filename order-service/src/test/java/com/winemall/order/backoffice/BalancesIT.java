@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -34,7 +33,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// What the audit reads about an order's money. It reports an order unless the booked amount, less
 /// the unbooked refunds, is what is owed.
 @OrderServiceTest
-@Tag("slow")
 class BalancesIT {
 
     private static final String TO_SEOUL =

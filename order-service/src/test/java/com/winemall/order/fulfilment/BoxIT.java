@@ -10,7 +10,6 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.orders.core.BoxRules;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -54,7 +53,6 @@ class BoxIT {
     }
 
     @Test
-    @Tag("slow")
     void a_box_says_that_it_is_full_when_it_takes_no_further_order() {
         var first = shop.pay(unpaid());
         for (int count = 1; count < BoxRules.ORDERS_MAX; count++) {

@@ -30,7 +30,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -39,7 +38,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What a gateway gets for the customers who have a page open.
 @OrderServiceTest
-@Tag("slow")
 class LiveIT {
 
     private final int port;

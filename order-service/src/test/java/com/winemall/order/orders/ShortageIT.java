@@ -11,12 +11,10 @@ import com.winemall.order.Shop;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @OrderServiceTest
-@Tag("slow")
 class ShortageIT {
 
     private final ShortageHandler shortages;

@@ -11,7 +11,6 @@ import com.winemall.starter.settings.SettingsCopy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -20,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A new shop: it is being tried out, and has no store in which orders could be collected.
 @OrderServiceTest
-@Tag("slow")
 class TrialIT {
 
     @Autowired private TrialSwitch trial;

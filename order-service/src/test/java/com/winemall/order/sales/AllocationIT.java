@@ -67,7 +67,6 @@ import tools.jackson.databind.JsonNode;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
 @OrderServiceTest
-@Tag("slow")
 class AllocationIT {
 
     private static final long PRICE = 29_000;
@@ -119,7 +118,6 @@ class AllocationIT {
     }
 
     @Test
-    @Tag("smoke")
     void a_customer_is_told_and_takes_a_part_and_later_the_rest() {
         plan(5, "");
         list(kim, 3, lee, 2);
@@ -424,7 +422,6 @@ class AllocationIT {
     }
 
     @Test
-    @Tag("smoke")
     void twenty_clicks_at_once_make_one_order() {
         plan(3, "");
         list(kim, 3);

@@ -28,14 +28,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A ballot from its first entry to the next lot, in the real tables.
 @OrderServiceTest
-@Tag("slow")
 class BallotIT {
 
     private final JdbcClient jdbc;

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,7 +27,6 @@ import tools.jackson.databind.JsonNode;
 
 /// What staff read and do when a customer calls.
 @OrderServiceTest
-@Tag("slow")
 class CallersIT {
 
     private final KnownMembers members;

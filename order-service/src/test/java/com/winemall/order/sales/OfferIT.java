@@ -34,7 +34,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -43,7 +42,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Sale events with several wines.
 @OrderServiceTest
-@Tag("slow")
 class OfferIT {
 
     private static final long PRICE = 9_000;

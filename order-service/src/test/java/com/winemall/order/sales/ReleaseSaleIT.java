@@ -88,7 +88,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 @OrderServiceTest
-@Tag("slow")
 class ReleaseSaleIT {
 
     private static final long PRICE = 9_000;
@@ -127,7 +126,6 @@ class ReleaseSaleIT {
     // Many customers at once.
 
     @Test
-    @Tag("smoke")
     void a_crowd_gets_all_units_once() {
         var results = open(Topics.ORDER_ENTRIES);
         var event = merchant.opened(plan().quantity(100));
@@ -165,7 +163,6 @@ class ReleaseSaleIT {
     }
 
     @Test
-    @Tag("smoke")
     void an_admitted_entry_is_an_order_of_the_event() {
         var results = open(Topics.ORDER_ENTRIES);
         var event = merchant.opened(plan().quantity(3).perCustomer(2));

@@ -31,7 +31,6 @@ import tools.jackson.databind.JsonNode;
 
 /// What protects a release against scripts, and against people with many accounts.
 @OrderServiceTest
-@Tag("slow")
 class SafeguardsIT {
 
     private final int port;

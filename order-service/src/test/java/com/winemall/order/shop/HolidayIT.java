@@ -19,13 +19,11 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @OrderServiceTest
-@Tag("slow")
 class HolidayIT {
 
     private static final String ORDER = linesOf(new OrderLine(BAROLO, 1));

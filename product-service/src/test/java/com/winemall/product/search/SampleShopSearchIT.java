@@ -20,7 +20,6 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,7 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// other tests, and is rolled back.
 @ProductServiceTest
 @Transactional
-@Tag("slow")
 class SampleShopSearchIT {
 
     private static final Path WINES = Path.of("../tools/local-mall/src/main/resources/wines.json");

@@ -22,11 +22,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks the licences of what the built jars and pages really contain.
-@Tag("slow")
 class LicencesIT {
 
     private static final String HOW_TO_WRITE =

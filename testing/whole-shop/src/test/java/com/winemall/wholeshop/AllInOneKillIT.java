@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 /// Kills the servers and the process of all services during orders, payments and a sale event.
 /// `.ci/run` runs the first two; the rush inherits the tag `nightly`.
 @Tag(OpenMall.ONE_PROCESS)
-@Tag("slow")
 class AllInOneKillIT {
 
     @Nested

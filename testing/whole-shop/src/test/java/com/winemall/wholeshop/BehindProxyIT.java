@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// does not trust the proxy's headers.
 @Tag(OpenMall.ONE_PROCESS)
 @ExtendWith(Chromium.class)
-@Tag("slow")
 class BehindProxyIT {
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();

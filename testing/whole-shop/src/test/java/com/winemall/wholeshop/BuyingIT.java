@@ -21,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// A customer buys a bottle in a browser, from signing up to the link in the last mail.
 @Tag(OpenMall.ONE_PROCESS)
 @ExtendWith(Chromium.class)
-@Tag("slow")
 class BuyingIT {
 
     private static final String SHOP = "http://localhost:8080";

@@ -31,7 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// Calls every operation of `docs/openapi.yaml` with random requests that are valid by it. The shop
 /// may refuse them, but must not fail. `-Dmall.seed` and `-Dmall.rounds` try other and more
 /// requests.
-@Tag("slow")
 @Tag(OpenMall.ONE_PROCESS)
 class EveryOperationIT {
 

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// loads only if the payment is slow or the provider's webhook comes first.
 @Tag(OpenMall.ONE_PROCESS)
 @ExtendWith(Chromium.class)
-@Tag("slow")
 class RealPageIT {
 
     private static final URI SHOP = URI.create("http://localhost:8080");

@@ -21,7 +21,6 @@ import tools.jackson.databind.JsonNode;
 
 /// A release from its planning to its call-off, with all services.
 @Tag(OpenMall.ONE_PROCESS)
-@Tag("slow")
 class ReleaseIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The traces and metrics of the whole mall.
 @Tag(OpenMall.ONE_PROCESS)
-@Tag("slow")
 class WatchingIT {
 
     /// Long enough for a machine that is three times slower than usual.

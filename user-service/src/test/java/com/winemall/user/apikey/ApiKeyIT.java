@@ -13,12 +13,10 @@ import com.winemall.user.UserServiceTest;
 import java.text.ParseException;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @UserServiceTest
-@Tag("slow")
 class ApiKeyIT {
 
     private final Api api;

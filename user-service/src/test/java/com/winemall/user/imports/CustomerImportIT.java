@@ -25,7 +25,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @UserServiceTest
-@Tag("slow")
 class CustomerImportIT {
 
     private final Api api;

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// The rules of passkeys. `SecondFactorIT` and [ProviderLoginIT] have those for members with a
 /// second factor and without a password.
 @UserServiceTest
-@Tag("slow")
 class PasskeyIT {
 
     private static final String OWN = "/api/users/me/passkeys";

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +24,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The rules of a login at a provider. [KeycloakIT] has a real one.
 @UserServiceTest
-@Tag("slow")
 class ProviderLoginIT {
 
     private static final String FAILED = "401 PROVIDER_LOGIN_FAILED";

@@ -9,13 +9,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 @NeedsBackends
-@Tag("slow")
 class DeadLetterRetentionIT {
 
     @Test

@@ -18,7 +18,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,7 +27,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// One instance sends, and another one listens.
 @NeedsBackends
-@Tag("slow")
 class PostgresNotificationsIT {
 
     private static final String CHANNEL = "changes";

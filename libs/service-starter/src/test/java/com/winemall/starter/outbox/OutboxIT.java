@@ -36,7 +36,6 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionOperations;
 
 @ServiceTest
-@Tag("slow")
 class OutboxIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

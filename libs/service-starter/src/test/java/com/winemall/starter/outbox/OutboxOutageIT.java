@@ -46,7 +46,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -58,7 +57,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// An outbox with its own database and broker. The producer cannot find the broker until a test
 /// calls [#endOutage].
 @NeedsBackends
-@Tag("slow")
 class OutboxOutageIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

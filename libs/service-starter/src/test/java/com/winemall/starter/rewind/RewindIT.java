@@ -23,7 +23,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.core.ConditionFactory;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -36,7 +35,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// A replica is a copy of the database, and a failover makes all instances connect to that copy.
 /// The tests take the place of the timer.
 @NeedsBackends
-@Tag("slow")
 class RewindIT {
 
     private final String service = "service-" + UUID.randomUUID();

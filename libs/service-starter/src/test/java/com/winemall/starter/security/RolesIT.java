@@ -8,14 +8,12 @@ import com.winemall.starter.Http;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @ServiceTest
-@Tag("slow")
 class RolesIT {
 
     private static final CustomerId ANNA = new CustomerId(UUID.randomUUID());

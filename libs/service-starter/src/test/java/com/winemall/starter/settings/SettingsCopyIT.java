@@ -8,13 +8,11 @@ import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @ServiceTest
-@Tag("slow")
 record SettingsCopyIT(SettingsCopy copy, JdbcClient jdbc, Environment environment) {
 
     @Test

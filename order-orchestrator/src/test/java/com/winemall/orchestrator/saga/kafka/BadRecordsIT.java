@@ -10,13 +10,11 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @OrchestratorServiceTest
-@Tag("slow")
 class BadRecordsIT {
 
     private final JdbcClient jdbc;

@@ -36,7 +36,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -44,7 +43,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Polls with many messages: their statements, their redelivery, and impossible messages.
 @OrchestratorServiceTest
-@Tag("slow")
 class PollIT {
 
     private static final int CROWD = 200;

@@ -31,7 +31,6 @@ import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -42,7 +41,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @OrchestratorServiceTest
-@Tag("slow")
 class SagaArchiveIT {
 
     private static final PricedLine BOTTLE =

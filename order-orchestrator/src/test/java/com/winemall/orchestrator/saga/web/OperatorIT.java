@@ -50,7 +50,6 @@ import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpMethod;
@@ -62,7 +61,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// What operators see of sagas, and the four actions.
 @OrchestratorServiceTest
-@Tag("slow")
 class OperatorIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

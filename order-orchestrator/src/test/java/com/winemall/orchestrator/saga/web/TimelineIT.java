@@ -76,7 +76,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,7 +89,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The sentences that customers read.
 @OrchestratorServiceTest
-@Tag("slow")
 class TimelineIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

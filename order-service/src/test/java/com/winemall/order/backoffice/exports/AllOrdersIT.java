@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,7 +20,6 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// The list of all orders that staff read.
 @OrderServiceTest
-@Tag("slow")
 class AllOrdersIT {
 
     private final JdbcClient jdbc;

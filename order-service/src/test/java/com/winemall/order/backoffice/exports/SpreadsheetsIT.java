@@ -33,7 +33,6 @@ import java.util.UUID;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +42,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The files for the accounts, as Apache POI shows their cells.
 @OrderServiceTest
-@Tag("slow")
 class SpreadsheetsIT {
 
     private final JdbcClient jdbc;

@@ -26,14 +26,12 @@ import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Customers give wine back after they got it.
 @OrderServiceTest
-@Tag("slow")
 class WithdrawalIT {
 
     private static final String RESTOCK = "{\"restock\":true}";

@@ -17,7 +17,6 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -26,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 
 /// A program with an API key follows the orders.
 @OrderServiceTest
-@Tag("slow")
 class ChangedOrdersIT {
 
     private static final String CHANGES = "/api/orders/changes?cursor=";

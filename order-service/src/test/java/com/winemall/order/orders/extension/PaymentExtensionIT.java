@@ -23,13 +23,11 @@ import com.winemall.order.ShortenedTimeouts;
 import com.winemall.test.TestTopic;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @OrderServiceTest
-@Tag("slow")
 class PaymentExtensionIT {
 
     @AutoClose

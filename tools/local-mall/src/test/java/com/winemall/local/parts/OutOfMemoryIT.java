@@ -6,12 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A JVM with one megabyte of direct memory asks for two.
-@Tag("slow")
 class OutOfMemoryIT {
 
     @TempDir Path directory;
