@@ -4,15 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.pages.Console.action;
 import static com.winemall.pages.Console.menu;
 import static com.winemall.pages.Console.tab;
-import static com.winemall.pages.StorefrontIT.button;
-import static com.winemall.pages.StorefrontIT.heading;
-import static com.winemall.pages.StorefrontIT.link;
-import static com.winemall.pages.StorefrontIT.logIn;
-import static com.winemall.pages.StorefrontIT.press;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
+import static com.winemall.shop.Shop.eventually;
+import static com.winemall.shop.Stock.available;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -21,45 +16,41 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.LoadState;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.web.server.LocalServerPort;
-
+import com.winemall.shop.Order;
+import com.winemall.shop.Sale;
+import com.winemall.shop.Shopper;
+import com.winemall.shop.Wine;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
-
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The operators' console in a real browser.
-@FakeShopTest
-@ExtendWith(Chromium.class)
 @Tag("slow")
-class ConsoleIT {
+class ConsoleIT extends ConsoleTest {
 
+    /// [#fillThePages] adds the pages that need an id, and [#showTrouble] those that show faults.
     private static final List<String> PAGES =
             List.of(
-                    "/console",
-                    "/console/system",
                     "/console/customers",
                     "/console/customer-groups",
                     "/console/customers?q=Kim",
-                    "/console/customers/018f0000-0000-7000-8000-0000000000aa",
                     "/console/packing",
-                    "/console/packing/PREPARING",
-                    "/console/packing/slips",
                     "/console/deliveries",
                     "/console/pickup",
                     "/console/returns",
@@ -67,19 +58,12 @@ class ConsoleIT {
                     "/console/transfers",
                     "/console/orders",
                     "/console/sagas",
-                    "/console/orders/" + FakeShop.UNPAID,
-                    "/console/orders/PREPARING",
                     "/console/events",
                     "/console/events/new",
-                    "/console/events/plan/before",
                     "/console/allocations/new",
-                    "/console/events/before",
-                    "/console/events/open",
-                    "/console/events/closed",
                     "/console/allocations",
                     "/console/announcements",
                     "/console/stock",
-                    "/console/stock/" + FakeShop.ALMAVIVA,
                     "/console/new-wine",
                     "/console/wine-import",
                     "/console/counter",
@@ -95,11 +79,8 @@ class ConsoleIT {
                     "/console/settings/history",
                     "/console/holidays",
                     "/console/mails",
-                    "/console/dead-letters",
-                    "/console/audit",
                     "/console/staff",
                     "/console/integrations",
-                    "/console/webhooks/" + FakeWebhooks.ID,
                     "/console/no/such/page");
 
     /// One pixel.
@@ -107,127 +88,206 @@ class ConsoleIT {
             Base64.getDecoder()
                     .decode("UklGRiQAAABXRUJQVlA4IBgAAAAwAQCdASoBAAEAAwA0JaQAA3AA/vuUAAA=");
 
-    private final FakeShop shop;
-    private final String address;
-
-    ConsoleIT(FakeShop shop, @LocalServerPort int port) {
-        this.shop = shop;
-        this.address = "http://localhost:" + port;
-    }
-
-    @BeforeEach
-    void open_the_shop() {
-        shop.open();
-        shop.role = "ADMIN";
-    }
-
-    @AfterEach
-    void no_page_asked_for_more_than_its_reader_may_do() {
-        assertThat(shop.refused).isEmpty();
-    }
-
     @Test
-    void every_page_is_accessible_and_fits_a_phone(Page page) {
-        checkEveryPage("ko", ColorScheme.LIGHT, page);
+    void every_page_is_accessible_and_fits_a_phone() {
+        checkEveryPage("ko", ColorScheme.LIGHT);
     }
 
     @Test
     @Tag("nightly")
-    void every_page_is_also_accessible_in_english_and_in_the_dark(Page page) {
-        checkEveryPage("en", ColorScheme.DARK, page);
+    void every_page_is_also_accessible_in_english_and_in_the_dark() {
+        checkEveryPage("en", ColorScheme.DARK);
     }
 
-    private void checkEveryPage(String language, ColorScheme scheme, Page page) {
-        shop.lengthenTitles();
-        logIn(page, address);
+    private void checkEveryPage(String language, ColorScheme scheme) {
+        var paths = fillThePages();
+        logInAfresh();
 
-        var faults = Accessibility.faults(page, address, PAGES, language, scheme);
+        var faults = Accessibility.faults(page, address, paths, language, scheme);
+        // These come last, because the browser caches nothing once a test answers its requests.
+        var faultsInTrouble = Accessibility.faults(page, address, showTrouble(), language, scheme);
 
         assertThat(faults).isEmpty();
+        assertThat(faultsInTrouble).isEmpty();
+    }
+
+    /// Gives the lists of the console rows with a wine whose title has a hundred letters, and
+    /// returns the paths of all pages.
+    private List<String> fillThePages() {
+        var wine = addWineWithLongTitle(24);
+        var customer = newCustomer("Kim Seoyeon");
+        var paid = buy(customer, wine, 2, DELIVERY);
+        ship(buy(customer, wine, 1, DELIVERY));
+        merchant.post(buy(customer, wine, 1, PICKUP).path() + "/readiness", Map.of());
+        newReturn(customer, wine);
+        var closed = closedReleaseWithWish(wine, customer);
+        var release = merchant.openSale(wine, 6, Map.of("name", titleOf(wine)));
+        var unpaid = customer.orderOf(customer.enter(release));
+        var planned = planRelease(wine, 6, Map.of());
+        merchant.openSale(wine, 1, Map.of("kind", "ALLOCATION"));
+        customer.claim(merchant.startCampaign(6, 5_000, Map.of())).expect(201);
+        var words = Map.of("en", "New on the shelf");
+        create(
+                "/api/announcements",
+                Map.of("subject", words, "message", words, "productIds", List.of(wine.id())));
+        create("/api/customer-groups", Map.of("name", unique("Club")));
+        create("/api/keys", Map.of("name", "Till 1", "roles", List.of("CELLAR")));
+        var webhook =
+                create(
+                        "/api/webhooks",
+                        Map.of(
+                                "name",
+                                "Books",
+                                "url",
+                                "http://127.0.0.1:9",
+                                "topics",
+                                List.of("ORDERS"),
+                                "active",
+                                true));
+        merchant.post("/api/webhooks/" + webhook + "/tests", Map.of());
+        merchant.post("/api/staff", Map.of("email", newColleague(), "role", "CELLAR"));
+        merchant.read("/api/audit?onlyChanges=true");
+        var withIds =
+                Stream.of(
+                        "/console/orders/" + unpaid.id(),
+                        "/console/orders/" + paid.id(),
+                        "/console/packing/" + paid.id(),
+                        "/console/packing/slips?q=" + wine.id(),
+                        "/console/customers/" + idOf(customer),
+                        "/console/events/plan/" + planned.id(),
+                        "/console/events/" + planned.id(),
+                        "/console/events/" + release.id(),
+                        "/console/events/" + closed.id(),
+                        "/console/stock/" + wine.id(),
+                        "/console/webhooks/" + webhook);
+        return Stream.concat(withIds, PAGES.stream()).toList();
+    }
+
+    /// Returns the paths of the pages that show faults of the system, and gives them such faults.
+    private List<String> showTrouble() {
+        var faults = new SystemFaults(this);
+        var stuck = faults.stuckOrder(shop.newShopper(), addWineWithLongTitle(0));
+        faults.deadLetters();
+        faults.failedMail();
+        faults.finding();
+        return List.of(
+                "/console",
+                "/console/system",
+                "/console/orders/" + stuck.id(),
+                "/console/mails?status=FAILED",
+                "/console/dead-letters",
+                "/console/audit");
+    }
+
+    private Wine addWineWithLongTitle(int bottles) {
+        return merchant.addWine(
+                bottles,
+                Map.of(
+                        "producer", "Wwe. Dr. H. Thanisch Erben Müller-Burggraef",
+                        "name", "Berncasteler Doctor Riesling Trockenbeerenauslese",
+                        "producerKo", "닥터 타니쉬 에르벤 뮐러 부르크그라프",
+                        "nameKo", "베른카스텔러 독토어 리슬링 트로켄베렌아우스레제",
+                        "vintage", 2017));
+    }
+
+    /// Creates something that is deleted after the test, and returns its id.
+    private String create(String path, Map<String, ?> body) {
+        var id = merchant.post(path, body).get("id").asString();
+        merchant.afterTest(() -> merchant.login().delete(path + "/" + id).expect(204));
+        return id;
+    }
+
+    /// Returns a release of one bottle, whose buyer has wished for three more after its end.
+    private Sale closedReleaseWithWish(Wine wine, Shopper buyer) {
+        var release = merchant.openSale(wine, 1, Map.of());
+        buyer.orderOf(buyer.enter(release)).pay();
+        merchant.post(release.path() + "/close", Map.of());
+        // The log of admissions is published when the release has returned its bottles.
+        eventually()
+                .until(() -> merchant.login().get(release.path() + "/admissions").status() == 200);
+        buyer.login().put(release.path() + "/wishes/me", Map.of("quantity", 3)).expect(200);
+        return release;
     }
 
     @Test
-    void only_staff_can_see_the_console(Page page) {
-        shop.role = "CUSTOMER";
-        page.navigate(address + "/console/mails");
-        page.getByLabel("Email address").fill("kim@example.com");
-        page.getByLabel("Password").fill(FakeShop.PASSWORD);
-        button(page, "Sign in").click();
+    void only_staff_can_see_the_console() {
+        var customer = newCustomer("Kim Seoyeon").login();
+        open("/console/mails");
+        page.getByLabel("Email address").fill(customer.email());
+        page.getByLabel("Password").fill(customer.password());
+        button("Sign in").click();
 
-        assertThat(heading(page, "This page is for staff")).isVisible();
+        assertThat(heading("This page is for staff")).isVisible();
         assertThat(page).hasURL(address + "/console/mails");
         assertThat(page.locator("nav a")).hasCount(0);
     }
 
     @Test
-    void the_language_changes_at_once(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/stock");
+    void the_language_changes_at_once() {
+        openAsAdministrator("/console/stock");
 
-        button(page, "한국어").click();
-        assertThat(heading(page, "재고")).isVisible();
-        button(page, "English").click();
-        assertThat(heading(page, "Stock")).isVisible();
+        button("한국어").click();
+        assertThat(heading("재고")).isVisible();
+        button("English").click();
+        assertThat(heading("Stock")).isVisible();
     }
 
     @Test
-    void a_bottle_that_came_back_is_refunded_and_not_sold_again(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/returns");
+    void a_bottle_that_came_back_is_refunded_and_not_sold_again() {
+        var wine = merchant.addWine(1);
+        var row = row(numberOf(newReturn(shop.newShopper(), wine)));
+        openAsAdministrator("/console/returns");
 
-        button(page, "Mark as received").click();
-        page.getByLabel("Do not sell them").check();
-        page.getByRole(AriaRole.DIALOG)
-                .getByRole(
-                        AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Mark as received"))
-                .click();
+        button(row, "Mark as received").click();
+        dialog().getByLabel("Do not sell them").check();
+        button(dialog(), "Mark as received").click();
 
-        assertThat(page.getByText("refunded", new Page.GetByTextOptions().setExact(true)))
-                .isVisible();
-        assertThat(shop.console.actions)
-                .containsExactly(
-                        "/api/withdrawals/018f0000-0000-7000-8000-0000b37a66d0/receipt"
-                                + " {restock=false}");
+        assertThat(row.locator(":text-is('refunded')")).isVisible();
+        assertThat(sentChanges().getLast()).contains("/receipt", "\"restock\":false");
     }
 
     @Test
     @Tag("smoke")
-    void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console");
-        press(page.getByText("System: 3 orders stuck"), "Enter");
-        assertThat(
-                        heading(
-                                page,
-                                "3 orders stuck, 2 messages failed, 1 email not delivered."
-                                        + " Everything else is fine"))
-                .isVisible();
-        press(link(page, "7F50 D1A6"), "Enter");
-        assertThat(heading(page, "Order 7F50 D1A6 is waiting for coupon-service")).isFocused();
+    void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone() {
+        var faults = new SystemFaults(this);
+        var order = faults.stuckOrder(shop.newShopper(), merchant.addWine(0));
+        faults.deadLetters();
+        faults.failedMail();
+        openAsAdministrator("/console");
+        press(page.getByText("1 order stuck"), "Enter");
+        assertThat(page.locator("h1"))
+                .hasText(
+                        Pattern.compile(
+                                "1 order stuck, 2 messages failed, 1 email not delivered.*\\. Everything else is fine"));
+        press(link(numberOf(order)), "Enter");
+        assertThat(heading("Order " + numberOf(order) + " is waiting for product-service"))
+                .isFocused();
 
         press(page.getByRole(AriaRole.RADIO).first(), "ArrowRight");
         assertThat(page.getByText("The customer is told")).isVisible();
         assertThat(page.getByText("Bottles that were set aside go to the queue")).isVisible();
+        assertThat(page.getByText("ReleaseStock").first()).isAttached();
         assertThat(page.getByText("ReleaseStock").first()).isHidden();
-        page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName("Reason")).focus();
-        page.keyboard().type("coupon-service is down");
+        byRole(AriaRole.TEXTBOX, "Reason").focus();
+        page.keyboard().type("product-service is down");
         page.keyboard().press("Enter");
 
         assertThat(page.getByText("Done: Cancel. The order is now: releasing stock.")).isVisible();
-        assertThat(shop.console.actions)
-                .containsExactly(
-                        "/api/sagas/%s/cancel {reason=coupon-service is down}"
-                                .formatted(FakeShop.UNPAID));
+        order.awaitStatus("CANCELLED");
+        assertThat(merchant.read("/api/sagas/" + order.id()).findValuesAsString("note"))
+                .anyMatch(note -> note.contains("product-service is down"));
     }
 
     @Test
     @Tag("nightly")
-    void the_tab_key_reaches_every_control_of_every_page(Page page) {
-        logIn(page, address);
+    void the_tab_key_reaches_every_control_of_every_page() {
+        List<String> paths = new ArrayList<>(fillThePages());
+        paths.addAll(showTrouble());
         Map<String, List<?>> unreached = new HashMap<>();
 
-        for (var path : PAGES) {
-            page.navigate(address + path);
+        for (var path : paths) {
+            logIn(merchant.login());
+            open(path);
             assertThat(page.locator("h1")).isVisible();
             page.waitForLoadState(LoadState.NETWORKIDLE);
             unreached.put(path, new Keys(page).unreached());
@@ -238,106 +298,115 @@ class ConsoleIT {
     }
 
     @Test
-    void a_days_work_is_done_with_the_keyboard_alone(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console");
+    void a_days_work_is_done_with_the_keyboard_alone() {
+        // The list of wines begins with those that have run out.
+        var wine = merchant.addWine(4);
+        var customer = shop.newShopper();
+        var paid = buy(customer, wine, 2, DELIVERY);
+        var ready = buy(customer, wine, 1, PICKUP);
+        merchant.post(ready.path() + "/readiness", Map.of());
+        var returned = row(numberOf(newReturn(customer, wine)));
+        listOnlyOrdersOf(wine);
+        openAsAdministrator("/console");
         var keys = new Keys(page);
 
         keys.enter(menu(page, "Wines"));
-        keys.enter(link(page, "Add a wine"));
-        keys.type(field(page, "Name"), "Kabinett");
-        keys.type(field(page, "Producer"), "Weingut Test");
-        keys.type(field(page, "Type"), "White");
+        keys.enter(link("Add a wine"));
+        keys.type(field("Name"), "Kabinett");
+        keys.type(field("Producer"), "Weingut Test");
+        keys.type(field("Type"), "White");
         keys.press(page.getByLabel("Non-vintage"), "Space");
-        keys.type(field(page, "Country"), "Chile");
-        keys.type(field(page, "Region"), "Maipo");
-        keys.type(field(page, "Grapes"), "Riesling");
+        keys.type(field("Country"), "Chile");
+        keys.type(field("Region"), "Maipo");
+        keys.type(field("Grapes"), "Riesling");
         keys.type(page.getByLabel("Alcohol"), "9");
         keys.type(page.getByLabel("Price"), "40000");
-        keys.type(field(page, "Bottles on hand"), "12");
+        keys.type(field("Bottles on hand"), "12");
         keys.send();
         assertThat(page.locator("main .notice")).containsText("is in the shop");
-        assertThat(shop.catalogue.received.getFirst())
-                .containsEntry("type", "WHITE")
-                .containsEntry("nonVintage", true);
-        keys.enter(button(page, "Delete"));
-        keys.enter(dialog(page).locator("button.danger"));
+        var added = awaitAddedWine();
+        assertThat(added.get("type").asString()).isEqualTo("WHITE");
+        assertThat(added.get("nonVintage").asBoolean()).isTrue();
+        keys.enter(button("Delete"));
+        keys.enter(dialog().locator("button.danger"));
         assertThat(page.locator("main .notice")).containsText("was deleted");
 
-        keys.enter(link(page, "Viña Almaviva 2020").first());
+        keys.enter(page.locator("main a[href$='%s']".formatted(wine.id())));
         keys.enter(action(page, "Receive bottles"));
-        keys.type(dialog(page).getByLabel("Bottles"), "60");
-        keys.type(dialog(page).getByLabel("Reference"), "delivery note 7");
+        keys.type(dialog().getByLabel("Bottles"), "60");
+        keys.type(dialog().getByLabel("Reference"), "delivery note 7");
         keys.send();
         assertThat(page.getByText("The bottles are in stock.")).isVisible();
 
         keys.enter(menu(page, "Orders"));
         keys.enter(tab(page, "Packing"));
         assertThat(page.locator("h1")).hasText("Packing");
-        keys.enter(page.locator("main a[href='/console/orders/PREPARING']"));
+        keys.enter(link(numberOf(paid)));
         keys.enter(action(page, "Refund"));
-        keys.press(page.getByLabel("Bottles of Viña Almaviva 2020"), "ArrowUp");
-        keys.press(dialog(page).getByLabel("Put the bottles back on sale"), "Space");
-        keys.type(dialog(page).getByLabel("Reason"), "broken");
+        keys.press(page.getByLabel("Bottles of " + titleOf(wine)), "ArrowUp");
+        keys.press(dialog().getByLabel("Put the bottles back on sale"), "Space");
+        keys.type(dialog().getByLabel("Reason"), "broken");
         keys.send();
-        assertThat(page.getByText("225,000 won: under way")).isVisible();
+        assertThat(page.getByText("39,000 won: under way")).isVisible();
 
         keys.enter(tab(page, "Packing"));
-        keys.type(page.getByLabel("Tracking number"), "6811");
+        // The refund has changed what belongs in the box.
+        keys.enter(link("Scan or tick"));
+        keys.press(page.getByLabel(titleOf(wine)), "Space");
+        assertThat(page.getByText("Packed. Scan or type")).isVisible();
+        keys.enter(link("That was the last one"));
+        assertThat(page.locator("h1")).hasText("Packing");
+        var number = newTrackingNumber();
+        keys.type(page.getByLabel("Tracking number"), number);
         keys.type(page.getByLabel("Carrier"), "CJ");
-        keys.enter(button(page, "Ship 1 order"));
-        assertThat(page.getByText("CJ 6811")).isVisible();
+        keys.enter(button("Ship 1 order"));
+        assertThat(page.getByText("CJ " + number)).isVisible();
 
         keys.enter(tab(page, "Pick-up"));
-        keys.type(page.getByLabel("The customer's code"), "012345");
+        keys.type(
+                page.getByLabel("The customer's code"), ready.read().get("pickupCode").asString());
         keys.send();
         keys.press(page.getByLabel("I have checked the ID"), "Space");
-        keys.enter(button(page, "Mark as picked up"));
+        keys.enter(button("Mark as picked up"));
         assertThat(page.getByText("Handed over.")).isVisible();
 
         keys.enter(tab(page, "Returns"));
-        keys.enter(button(page, "Mark as received"));
-        keys.press(page.getByLabel("Put the bottles back on sale"), "Space");
-        keys.enter(dialog(page).locator("button.danger"));
-        assertThat(page.getByText("refunded", exactly())).isVisible();
+        keys.enter(button(returned, "Mark as received"));
+        keys.press(dialog().getByLabel("Put the bottles back on sale"), "Space");
+        keys.enter(dialog().locator("button.danger"));
+        assertThat(returned.locator(":text-is('refunded')")).isVisible();
 
         keys.enter(menu(page, "Settings"));
         keys.enter(tab(page, "Staff"));
         keys.enter(action(page, "Invite, or change a role"));
-        keys.type(dialog(page).getByLabel("Email address"), "jiwoo@example.com");
+        keys.type(dialog().getByLabel("Email address"), newColleague());
         keys.press(page.getByRole(AriaRole.RADIO).first(), "ArrowDown");
-        keys.enter(button(page, "Assign role"));
+        keys.enter(button("Assign role"));
         assertThat(page.getByText("Done.")).isVisible();
 
-        assertThat(String.join("\n", shop.console.actions))
-                .containsSubsequence("quantity=60", "quantity=1}", "restock=true", "role=SUPPORT");
+        assertThat(String.join("\n", sentChanges()).replace("\"", ""))
+                .containsSubsequence("quantity:60", "quantity:1}", "restock:true", "role:SUPPORT");
     }
 
     @Test
-    void enter_in_the_search_for_a_wine_does_not_plan_the_release(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/events");
+    void enter_in_the_search_for_a_wine_does_not_plan_the_release() {
+        openAsAdministrator("/console/events");
         page.getByText("Plan a release").click();
-        Map.of("Bottles", "6", "Opens", "2099-12-04T14:00", "Closes", "2099-12-04T20:00")
-                .forEach((label, value) -> field(page, label).fill(value));
+        Map.of("Bottles", "6", "Opens", typed(atHour(30, 14)), "Closes", typed(atHour(30, 20)))
+                .forEach((label, value) -> field(label).fill(value));
         assertThat(page.locator("#productId option").nth(1)).isAttached();
 
         page.getByLabel("Find a wine").fill("Viña Almaviva");
         assertThat(page.locator("#productId option")).hasCount(2);
         page.keyboard().press("Enter");
-        button(page, "Plan release").click();
+        button("Plan release").click();
 
         assertThat(page.locator("#productId")).hasValue("");
-        assertThat(shop.console.actions).isEmpty();
-    }
-
-    private static Locator field(Page page, String label) {
-        return page.locator("main form")
-                .getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+        assertThat(sentChanges()).isEmpty();
     }
 
     @Test
-    void a_rewind_and_a_differing_clock_are_shown_until_the_rewind_is_resolved(Page page) {
+    void a_rewind_and_a_differing_clock_are_shown_until_the_rewind_is_resolved() {
         var id = "018f0000-0000-7000-8000-0000000000bb";
         var rewind =
                 Map.of(
@@ -356,38 +425,43 @@ class ConsoleIT {
                         rewind,
                         "differingClocks",
                         List.of(clock));
-        shop.console.setResponse(
-                "/api/databases", Map.of("databases", List.of(state), "unavailable", List.of()));
-        logIn(page, address);
-        page.navigate(address + "/console/system");
+        var resolution = "/api/databases/order-service/rewinds/%s/resolution".formatted(id);
+        var resolved = Map.of("service", "order-service", "differingClocks", List.of());
+        answer(resolution, () -> resolved);
+        answer(
+                "/api/databases",
+                () ->
+                        Map.of(
+                                "databases",
+                                List.of(sentChanges().isEmpty() ? state : resolved),
+                                "unavailable",
+                                List.of()));
+        openAsAdministrator("/console/system");
 
         assertThat(page.locator("h1")).containsText("1 database went back in time");
         assertThat(page.getByText("Orders, entries and payments are stopped.")).isVisible();
         assertThat(page.getByText("The clock of Redis is 3 minutes behind")).isVisible();
 
-        button(page, "Mark as repaired").first().click();
+        button("Mark as repaired").first().click();
         var dialog = page.getByRole(AriaRole.DIALOG);
         dialog.locator("[name=reason]").fill("The audit holds");
         dialog.locator("button.danger").click();
 
         assertThat(page.locator("h1")).not().containsText("went back in time");
-        assertThat(shop.console.actions)
-                .containsExactly(
-                        "/api/databases/order-service/rewinds/%s/resolution {reason=The audit holds}"
-                                .formatted(id));
+        assertThat(sentChanges()).containsExactly(resolution + " {\"reason\":\"The audit holds\"}");
     }
 
     @Test
-    void new_rows_wait_until_they_are_asked_for(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/dead-letters");
+    void new_rows_wait_until_they_are_asked_for() {
+        var faults = new SystemFaults(this);
+        var letters = faults.deadLetters();
+        page.clock().install();
+        openAsAdministrator("/console/dead-letters");
         var rows = page.locator("tbody tr");
         assertThat(rows).hasCount(2);
 
-        var letters = shop.console.list("/api/dead-letters");
-        Map<String, Object> another = new HashMap<>(letters.getFirst());
-        another.putAll(Map.of("id", "another", "error", "Out of paper"));
-        letters.addFirst(another);
+        letters.addFirst(faults.deadLetter("Out of paper", "WAITING"));
+        skipToNextPoll();
         var more = page.getByText("+1");
 
         assertThat(more).isVisible();
@@ -397,34 +471,39 @@ class ConsoleIT {
     }
 
     @Test
-    void a_list_that_is_refused_says_so(Page page) {
+    void a_list_that_is_refused_says_so() {
         var refusal =
                 new Route.FulfillOptions()
                         .setStatus(403)
                         .setContentType("application/problem+json")
                         .setBody("{\"status\":403,\"code\":\"FORBIDDEN\"}");
-        logIn(page, address);
         page.route(Pattern.compile("/api/staff/changes"), route -> route.fulfill(refusal));
 
-        page.navigate(address + "/console/staff");
+        openAsAdministrator("/console/staff");
 
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("(FORBIDDEN)");
+        assertThat(forbidden).allMatch(url -> url.contains("/api/staff/changes"));
+        forbidden.clear();
     }
 
     @Test
-    void all_dead_letters_that_match_are_tried_again(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/dead-letters");
+    void all_dead_letters_that_match_are_tried_again() {
+        var faults = new SystemFaults(this);
+        var match = faults.deadLetters().getLast();
+        var redrive = "/api/dead-letters/%s/redrive".formatted(match.get("id"));
+        answer("/api/dead-letters\\?.*q=database.*", () -> SystemFaults.pageOf(List.of(match)));
+        answer(redrive, () -> faults.deadLetter(match.get("error").toString(), "REDRIVEN"));
+        openAsAdministrator("/console/dead-letters");
         page.getByLabel("Find").fill("database");
         assertThat(page).hasURL(Pattern.compile("q=database"));
         assertThat(page.locator("tbody tr")).hasCount(1);
 
-        button(page, "Retry all").click();
+        button("Retry all").click();
         page.getByRole(AriaRole.DIALOG).locator("button.danger").click();
 
         var result = new Locator.FilterOptions().setHasText("1 done, 0 failed, of 1");
         assertThat(page.getByRole(AriaRole.STATUS).filter(result)).isVisible();
-        assertThat(shop.console.actions).singleElement().asString().endsWith("02/redrive {}");
+        assertThat(sentChanges()).singleElement().asString().startsWith(redrive);
     }
 
     @ParameterizedTest
@@ -432,11 +511,9 @@ class ConsoleIT {
         "CELLAR, Today; Orders: Orders Packing Deliveries Pick-up Returns Counter; Wines: Stock Till_file",
         "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales Payments Transfers"
     })
-    void staff_see_the_pages_of_their_role(String role, String menu, Page page) {
-        shop.role = role;
-        logIn(page, address);
-        page.navigate(address + "/console/staff");
-        assertThat(heading(page, "Page not found")).isVisible();
+    void staff_see_the_pages_of_their_role(String role, String menu) {
+        openAs(role, "/console/staff");
+        assertThat(heading("Page not found")).isVisible();
 
         var entries = menu.split("; ", -1);
         assertThat(page.locator(".menu a")).hasCount(entries.length);
@@ -456,9 +533,10 @@ class ConsoleIT {
     }
 
     @Test
-    void a_release_names_its_buyers_and_leaves_its_counters_to_the_audit(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/events/open");
+    void a_release_names_its_buyers_and_leaves_its_counters_to_the_audit() {
+        var release = merchant.openSale(merchant.addWine(6), 6, Map.of());
+        newCustomer("Kim Seoyeon").enter(release).expect(201);
+        openAsAdministrator("/console/events/" + release.id());
 
         assertThat(page.locator("td a[href^='/console/customers/']").first())
                 .hasText("Kim Seoyeon");
@@ -471,80 +549,90 @@ class ConsoleIT {
     }
 
     @Test
-    void a_phone_folds_the_menu_behind_a_button(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console");
+    void a_phone_folds_the_menu_behind_a_button() {
+        openAsAdministrator("/console");
         assertThat(menu(page, "Wines")).isVisible();
         page.setViewportSize(390, 800);
         assertThat(menu(page, "Wines")).isHidden();
 
-        button(page, "Menu").click();
+        button("Menu").click();
 
         menu(page, "Wines").click();
 
-        assertThat(heading(page, "Stock").first()).isVisible();
+        assertThat(heading("Stock").first()).isVisible();
         assertThat(menu(page, "Wines")).isHidden();
     }
 
     @Test
-    void a_stuck_order_is_asked_again_paused_and_resumed(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
-        var reason = Map.of("Reason", "coupon-service restarts");
+    void a_stuck_order_is_asked_again_paused_and_resumed() {
+        var order = new SystemFaults(this).stuckOrder(shop.newShopper(), merchant.addWine(0));
+        openAsAdministrator("/console/orders/" + order.id());
+        var reason = Map.of("Reason", "restart");
 
-        send(page, "Ask again", "Ask again now", reason);
+        sendForm("Ask again", "Ask again now", reason);
         assertThat(page.getByText("Done: Ask again.")).isVisible();
-        send(page, "Pause", "Pause order", reason);
+        sendForm("Pause", "Pause order", reason);
         assertThat(page.getByText("Done: Pause.")).isVisible();
-        send(page, "Resume", "Resume order", reason);
+        sendForm("Resume", "Resume order", reason);
         assertThat(page.getByText("Done: Resume.")).isVisible();
 
-        var saga = "/api/sagas/" + FakeShop.UNPAID;
-        assertThat(shop.console.actions)
+        var saga = "/api/sagas/" + order.id();
+        assertThat(sentChanges())
                 .containsExactly(
-                        saga + "/retry {reason=coupon-service restarts}",
-                        saga + "/pause {reason=coupon-service restarts}",
-                        saga + "/resume {reason=coupon-service restarts}");
+                        saga + "/retry {\"reason\":\"restart\"}",
+                        saga + "/pause {\"reason\":\"restart\"}",
+                        saga + "/resume {\"reason\":\"restart\"}");
         menu(page, "System").click();
-        assertThat(link(page, "Faults")).hasAttribute("href", "http://localhost:8092");
+        assertThat(link("Faults")).hasAttribute("href", "http://localhost:8092");
     }
 
     @Test
-    void the_first_photo_takes_the_place_of_the_drawn_bottle_until_all_are_removed(Page page)
+    void the_first_photo_takes_the_place_of_the_drawn_bottle_until_all_are_removed()
             throws IOException {
-        logIn(page, address);
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        var wine = merchant.addWine(6);
+        openAsAdministrator("/products/" + wine.id());
         var drawn = page.locator(".bottle img").boundingBox();
-        var photo = page.getByAltText("Photo of Viña Almaviva 2020").first();
+        var photo = page.getByAltText("Photo of " + titleOf(wine)).first();
         var file = page.getByLabel("Upload a photo");
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        open("/console/stock/" + wine.id());
 
         file.setInputFiles(new FilePayload("a.png", "image/png", "no photo".getBytes(UTF_8)));
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("The shop cannot read this file");
         file.setInputFiles(new FilePayload("a.webp", "image/webp", WEBP));
-        assertThat(photo).hasAttribute("src", Pattern.compile("/photo/1$"));
+        var first = awaitPhoto(wine, 0);
+        assertThat(photo).hasAttribute("src", first);
         file.setInputFiles(new FilePayload("b.png", "image/png", largePhoto()));
-        button(page, "Show it first").click();
-        assertThat(photo).hasAttribute("src", Pattern.compile("/photo/2$"));
+        var second = awaitPhoto(wine, 1);
+        button("Show it first").click();
+        assertThat(photo).hasAttribute("src", second);
 
-        assertThat(shop.photos.received)
-                .hasSize(2)
-                .allSatisfy(sent -> assertThat(sent).startsWith(0xFF, 0xD8))
-                .allSatisfy(sent -> assertThat(sent).hasSizeLessThanOrEqualTo(256 * 1024));
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        // The shop refuses WebP and bodies of more than 256 KB, so the page has converted both
+        // files.
+        assertThat(List.of(first, second))
+                .map(path -> page.request().get(address + path).body())
+                .allSatisfy(sent -> assertThat(sent).startsWith(0xFF, 0xD8));
+        open("/products/" + wine.id());
+        assertThat(photo).hasAttribute("src", second);
         assertThat(photo).not().hasJSProperty("naturalWidth", 0);
         assertThat(photo.boundingBox()).usingRecursiveComparison().isEqualTo(drawn);
-        button(page, "Photo of Viña Almaviva 2020 (2)").click();
-        assertThat(page.locator(":popover-open img"))
-                .hasAttribute("src", Pattern.compile("/photo/1$"));
+        button("Photo of " + titleOf(wine) + " (2)").click();
+        assertThat(page.locator(":popover-open img")).hasAttribute("src", first);
 
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        open("/console/stock/" + wine.id());
         page.locator(".wine-photos li > button.push").first().click();
-        confirm(page);
-        assertThat(photo).hasAttribute("src", Pattern.compile("/photo/1$"));
-        button(page, "Remove the photo").click();
-        confirm(page);
+        confirm();
+        assertThat(photo).hasAttribute("src", first);
+        button("Remove the photo").click();
+        confirm();
         assertThat(photo).isHidden();
+    }
+
+    /// Waits until a wine has a photo at an index, and returns its address.
+    private String awaitPhoto(Wine wine, int index) {
+        return eventually()
+                .until(() -> merchant.read(wine.path()).get("photos"), photos -> photos.has(index))
+                .get(index)
+                .asString();
     }
 
     /// Noise, which hardly gets smaller as a JPEG.
@@ -558,322 +646,382 @@ class ConsoleIT {
     }
 
     @Test
-    void a_wine_taken_off_sale_shows_its_open_orders(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+    void a_wine_taken_off_sale_shows_its_open_orders() {
+        var wine = merchant.addWine(2);
+        var order = shop.newShopper().order(wine, 1);
+        openAsAdministrator("/console/stock/" + wine.id());
 
         action(page, "Take off sale").click();
-        confirm(page);
+        confirm();
 
-        assertThat(page.locator(".notice a[href='/console/orders/%s']".formatted(FakeShop.UNPAID)))
+        assertThat(page.locator(".notice a[href='/console/orders/%s']".formatted(order.id())))
                 .isVisible();
     }
 
     @Test
-    void the_cellar_receives_bottles_and_ships_parcels(Page page) {
-        shop.role = "CELLAR";
-        logIn(page, address);
-        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
-        send(
-                page,
+    void the_cellar_receives_bottles_and_ships_parcels() {
+        var wine = merchant.addWine(1);
+        var order = buy(shop.newShopper(), wine, 1, DELIVERY);
+        openAs("CELLAR", "/console/stock/" + wine.id());
+        sendForm(
                 "Receive bottles",
                 "Add to stock",
                 Map.of("Bottles", "60", "Reference", "delivery note 7"));
         assertThat(page.getByText("The bottles are in stock.")).isVisible();
-        assertThat(shop.console.actions)
-                .containsExactly(
-                        "/api/products/%s/receipts {quantity=60, reference=delivery note 7}"
-                                .formatted(FakeShop.ALMAVIVA));
-        page.navigate(address + "/console/packing");
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(60));
+        assertThat(merchant.read(wine.path() + "/movements").toString())
+                .contains("delivery note 7");
+        open("/console/packing?q=" + wine.id());
 
-        page.getByLabel("Tracking number").fill("6811");
+        var number = newTrackingNumber();
+        page.getByLabel("Tracking number").fill(number);
         page.getByLabel("Carrier").fill("CJ");
-        button(page, "Ship 1 order").click();
+        button("Ship 1 order").click();
 
-        assertThat(page.getByText("CJ 6811")).isVisible();
-        assertThat(shop.orders.get("PREPARING")).containsEntry("status", "SHIPPING");
+        assertThat(page.getByText("CJ " + number)).isVisible();
+        assertThat(order.status()).isEqualTo("SHIPPING");
     }
 
     @Test
-    void support_refunds_one_bottle_of_two(Page page) {
-        shop.role = "SUPPORT";
-        logIn(page, address);
+    void support_refunds_one_bottle_of_two() {
+        var wine = merchant.addWine(2);
+        var order = buy(shop.newShopper(), wine, 2, DELIVERY);
+        var bottles = page.getByLabel("Bottles of " + titleOf(wine) + " (out of 2)");
         page.setViewportSize(390, 800);
-        page.navigate(address + "/console/orders/PREPARING");
+        openAs("SUPPORT", "/console/orders/" + order.id());
 
         action(page, "Refund").click();
-        page.getByLabel("Bottles of Viña Almaviva 2020 (out of 2)").fill("1");
-        assertThat(page.getByText("The customer gets 225,000 won")).isVisible();
-        button(page, "All bottles").click();
+        bottles.fill("1");
+        assertThat(page.getByText("The customer gets 39,000 won")).isVisible();
+        button("All bottles").click();
         assertThat(page.getByText("The order ends")).isVisible();
-        page.getByLabel("Bottles of Viña Almaviva 2020 (out of 2)").fill("1");
+        bottles.fill("1");
         page.getByLabel("Put the bottles back on sale").check();
-        assertThat(button(page, "Refund 225,000 won")).isVisible();
-        send(page, "Refund", "Refund 225,000 won", Map.of("Reason", "broken"));
+        assertThat(button("Refund 39,000 won")).isVisible();
+        sendForm("Refund", "Refund 39,000 won", Map.of("Reason", "broken"));
 
-        assertThat(page.getByText("225,000 won: under way")).isVisible();
-        assertThat(heading(page, "Refunds")).isVisible();
-        assertThat(shop.console.actions).hasSize(1);
-        assertThat(shop.console.actions.getFirst())
-                .startsWith("/api/orders/PREPARING/refunds")
-                .contains("quantity=1", "reason=broken", "restock=true")
+        assertThat(page.getByText("39,000 won: under way")).isVisible();
+        assertThat(heading("Refunds")).isVisible();
+        merchant.awaitStock(wine, available(1));
+        assertThat(sentChanges())
+                .filteredOn(it -> it.contains("/refunds"))
+                .singleElement()
+                .asString()
+                .contains("\"reason\":\"broken\"")
                 .doesNotContain("amount");
     }
 
     @Test
-    void a_shipped_order_is_listed_as_shipped_and_its_page_leads_with_the_money(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/orders");
-        assertThat(page.locator("tr:has(a[href$=SHIPPING]) .badge")).hasText("shipped");
+    void a_shipped_order_is_listed_as_shipped_and_its_page_leads_with_the_money() {
+        var wine = merchant.addWine(3, Map.of("price", 250_000));
+        var customer = shop.newShopper();
+        var shipped = ship(buy(customer, wine, 1, DELIVERY));
+        var coupon = customer.claim(merchant.startCampaign(1, 50_000, Map.of())).expect(201).body();
+        var discounted = customer.order(wine, 2, Map.of("couponCode", coupon.get("couponCode")));
+        openAsAdministrator("/console/orders?q=" + wine.id());
+        assertThat(row(numberOf(shipped)).locator(".badge")).hasText("shipped");
 
-        page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
+        open("/console/orders/" + discounted.id());
 
         assertThat(page.locator("main section").first())
                 .containsText(
-                        Pattern.compile("Almaviva.*2.*250,000 won.*500,000 won.*Total450,000 won"));
-        var messages = page.locator(".technical td code");
+                        Pattern.compile("Cuvée.*2.*250,000 won.*500,000 won.*Total450,000 won"));
+        var messages = page.locator(".technical td code:not(:empty)");
         assertThat(messages.first()).isHidden();
         page.getByText("Technical history").click();
         assertThat(messages.first()).isVisible();
     }
 
     @Test
-    void a_new_key_is_shown_once_and_another_one_is_revoked(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/integrations");
+    void a_new_key_is_shown_once_and_another_one_is_revoked() {
+        var old = unique("Till");
+        var name = unique("Till");
+        create("/api/keys", Map.of("name", old, "roles", List.of("CELLAR")));
+        openAsAdministrator("/console/integrations");
 
         action(page, "Create a key").click();
         page.getByLabel("Both roles").check();
-        dialog(page).locator("[name=name]").fill("Till 2");
-        button(page, "Create the key").click();
+        dialog().locator("[name=name]").fill(name);
+        button("Create the key").click();
 
-        assertThat(page.getByLabel("New key")).hasValue("wmk_example");
-        assertThat(shop.console.actions.getLast()).contains("Till 2", "[CELLAR, SUPPORT]");
+        assertThat(page.getByLabel("New key")).hasValue(Pattern.compile("^wmk_.+"));
+        assertThat(sentChanges().getLast()).contains(name, "[\"CELLAR\",\"SUPPORT\"]");
         page.reload();
-        button(page, "Revoke").click();
-        confirm(page);
-        assertThat(page.getByText("Revoked by")).hasCount(2);
+        button(row(old), "Revoke").click();
+        confirm();
+        assertThat(row(old)).containsText("Revoked by " + ADMINISTRATOR);
+        assertThat(button(row(name), "Revoke")).isVisible();
         assertThat(page.getByLabel("New key")).hasCount(0);
     }
 
     @Test
-    void the_last_administrator_stays(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/staff");
+    void the_last_administrator_stays() {
+        var leaving = newColleague();
+        merchant.post("/api/staff", Map.of("email", leaving, "role", "CELLAR"));
+        var invited = newColleague();
+        openAsAdministrator("/console/staff");
 
-        button(page, "Remove").first().click();
-        dialog(page).locator("button.danger").click();
+        button(row(merchant.login().email()), "Remove").click();
+        dialog().locator("button.danger").click();
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("You are the last administrator");
         page.keyboard().press("Escape");
-        button(page, "Remove").last().click();
-        confirm(page);
-        assertThat(button(page, "Remove")).hasCount(1);
+        var remove = button(row(leaving), "Remove");
+        remove.click();
+        confirm();
+        assertThat(remove).hasCount(0);
         action(page, "Invite, or change a role").click();
-        page.getByText("Support", exactly()).click();
-        send(page, "", "Assign role", Map.of("Email address", "jiwoo@example.com"));
+        dialog().locator(":text-is('Support')").click();
+        sendForm("", "Assign role", Map.of("Email address", invited));
 
         assertThat(page.getByText("Done.")).isVisible();
-        assertThat(shop.console.actions.getLast())
-                .startsWith("/api/staff {")
-                .contains("email=jiwoo@example.com", "role=SUPPORT");
+        assertThat(
+                        merchant.read("/api/staff?size=100")
+                                .get("content")
+                                .valueStream()
+                                .map(it ->
+                                        it.get("email").asString()
+                                                + " "
+                                                + it.get("role").asString()))
+                .contains(invited + " SUPPORT")
+                .doesNotContain(leaving + " CELLAR");
     }
 
     @Test
-    void a_release_is_planned_changed_run_and_closed(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/events");
+    void a_release_is_planned_changed_run_and_closed() {
+        var wine = merchant.addWine(60);
+        openAsAdministrator("/console/events");
         page.getByText("Plan a release").click();
-        page.locator("#productId").selectOption(FakeShop.ALMAVIVA);
-        field(page, "Bottles").fill("60");
-        field(page, "Opens").fill("2099-12-04T14:00");
-        button(page, "Plan release").click();
-        assertThat(page).hasURL(address + "/console/events/before");
+        choose(wine);
+        field("Bottles").fill("60");
+        var start = atHour(30, 14);
+        field("Opens").fill(typed(start));
+        button("Plan release").click();
+        var release = awaitPlannedSale();
         page.getByText("Change the release").click();
-        field(page, "Bottles").fill("48");
-        button(page, "Save").click();
+        field("Bottles").fill("48");
+        button("Save").click();
         assertThat(page.locator("main").getByText("Saved.")).isVisible();
 
-        button(page, "Open now").click();
+        button("Open now").click();
         assertThat(page.getByText("Set aside, not paid yet")).isVisible();
-        button(page, "Pause").click();
-        confirm(page);
-        button(page, "Resume").click();
-        button(page, "Close").click();
-        confirm(page);
+        button("Pause").click();
+        confirm();
+        button("Resume").click();
+        button("Close").click();
+        confirm();
 
-        assertThat(button(page, "Close")).isHidden();
-        assertThat(shop.console.actions.getFirst()).contains("startsAt=2099-12-04T05:00:00.000Z");
-        assertThat(shop.console.actions.subList(1, 6))
+        assertThat(button("Close")).isHidden();
+        assertThat(release.get("startsAt").asString()).isEqualTo(start.toString());
+        var path = "/api/events/" + release.get("id").asString();
+        assertThat(sentChanges().stream().skip(1).distinct())
                 .containsExactly(
-                        "/api/events/before {quantity=48}",
-                        "/api/events/before/open {}",
-                        "/api/events/before/pause {}",
-                        "/api/events/before/resume {}",
-                        "/api/events/before/close {}");
+                        path + " {\"quantity\":48}",
+                        path + "/open",
+                        path + "/pause",
+                        path + "/resume",
+                        path + "/close");
     }
 
     @Test
-    void a_release_gets_its_missing_bottles_and_an_open_one_more(Page page) {
-        logIn(page, address);
-        shop.releases
-                .events
-                .get("before")
-                .putAll(Map.of("missing", 6, "productId", FakeShop.ALMAVIVA));
-        page.navigate(address + "/console/events/before");
+    void a_release_gets_its_missing_bottles_and_an_open_one_more() {
+        var planned = planRelease(merchant.addWine(0), 6, Map.of());
+        var release = merchant.openSale(merchant.addWine(72), 60, Map.of());
+        openAsAdministrator("/console/events/" + planned.id());
         assertThat(page.getByText("6 units missing.")).isVisible();
 
-        send(
-                page,
+        sendForm(
                 "A delivery for this sale",
                 "Add to stock",
                 Map.of("Delivered", "6", "Reference", "pallet"));
         assertThat(page.getByText("The bottles are in stock.")).isVisible();
-        page.navigate(address + "/console/events/open");
+        open("/console/events/" + release.id());
         page.getByText("Change the release").click();
         page.getByLabel("Time to pay after waiting").selectOption("PT30M");
-        field(page, "Bottles").fill("72");
-        button(page, "Save").click();
+        field("Bottles").fill("72");
+        button("Save").click();
 
         assertThat(page.locator("main").getByText("Saved.")).isVisible();
-        assertThat(shop.console.actions.getFirst()).contains("/receipts", "eventId=before");
-        assertThat(shop.console.actions.getLast())
-                .isEqualTo("/api/events/open {quantity=72, paymentWindow=PT30M}");
+        assertThat(sentChanges().getFirst()).contains("/receipts", planned.id());
+        assertThat(sentChanges().getLast())
+                .isEqualTo(release.path() + " {\"quantity\":72,\"paymentWindow\":\"PT30M\"}");
     }
 
     @Test
-    void a_release_is_called_off_with_the_merchants_words(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/events/open");
+    void a_release_is_called_off_with_the_merchants_words() {
+        var release = merchant.openSale(merchant.addWine(1), 1, Map.of("waitingLine", true));
+        var customers = shop.newShoppers(2);
+        customers.getFirst().orderOf(customers.getFirst().enter(release)).pay();
+        customers.getLast().enter(release).expect(202);
+        openAsAdministrator("/console/events/" + release.id());
 
-        button(page, "Call off").click();
-        dialog(page).getByLabel("Your message to the customers").fill("Corked.");
-        confirm(page);
+        button("Call off").click();
+        dialog().getByLabel("Your message to the customers").fill("Corked.");
+        confirm();
 
-        assertThat(page.getByText("17 orders cancelled, 24 customers told.")).isVisible();
-        assertThat(shop.console.actions)
-                .containsExactly("/api/events/open/cancellation {message=Corked.}");
+        assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
+        assertThat(merchant.read(release.path()).get("calledOff").asString()).isEqualTo("Corked.");
     }
 
     @Test
-    void one_of_two_related_orders_is_let_go_and_the_other_is_taken_back(Page page) {
-        shop.releases.events.get("open").put("safeguards", Map.of("reviewed", true));
-        shop.releases.hold("PREPARING", "Lee Minjun");
-        shop.releases.hold("READY", "Park Jiho");
-        logIn(page, address);
-        page.navigate(address + "/console/events/open");
+    void one_of_two_related_orders_is_let_go_and_the_other_is_taken_back() {
+        var release =
+                merchant.openSale(
+                        merchant.addWine(2), 2, Map.of("safeguards", Map.of("reviewed", true)));
+        var kept = winAndSendTo(release, "Lee Minjun", "1 Test Street");
+        var rejected = winAndSendTo(release, "Park Jiho", "2 Other Road");
+        eventually()
+                .until(() ->
+                        Stream.of(kept, rejected)
+                                .allMatch(it -> merchant.read(it.path()).has("hold")));
+        openAsAdministrator("/console/events/" + release.id());
         var rows = page.getByLabel("In common: phone number").locator("tbody tr");
         assertThat(rows).containsText(new String[] {"Lee Minjun", "Park Jiho"});
         assertThat(rows.first()).containsText("Kim, 010-1234-5678, 1 Test Street");
 
-        button(page, "Approve").first().click();
-        confirm(page);
-        assertThat(rows.first()).containsText("Approved by Kim Seoyeon");
-        button(page, "Reject").click();
-        dialog(page).getByLabel("Message to the customer").fill("One for each household.");
-        confirm(page);
+        button("Approve").first().click();
+        confirm();
+        assertThat(rows.first()).containsText("Approved by " + ADMINISTRATOR);
+        button("Reject").click();
+        dialog().getByLabel("Message to the customer").fill("One for each household.");
+        confirm();
 
         assertThat(rows.last().locator("td").last()).hasText("cancelled");
         assertThat(rows.locator("button")).hasCount(0);
-        assertThat(shop.orders.get("PREPARING")).containsEntry("status", "PREPARING");
-        assertThat(shop.orders.get("READY"))
-                .containsEntry("status", "CANCELLED")
-                .containsEntry("cancellationNote", "Related orders")
-                .containsEntry("cancellationMessage", "One for each household.");
+        assertThat(kept.status()).isEqualTo("PREPARING");
+        assertThat(
+                        Stream.of("status", "cancellationNote", "cancellationMessage")
+                                .map(merchant.read(rejected.path())::get)
+                                .map(JsonNode::asString))
+                .containsExactly("CANCELLED", "Related orders", "One for each household.");
+    }
+
+    private Order winAndSendTo(Sale release, String name, String street) {
+        var customer = newCustomer(name);
+        var order = customer.orderOf(customer.enter(release)).awaitStatus("NOTPAYED");
+        customer.login()
+                .put(order.path() + "/fulfilment", deliveryTo("Kim", "010-1234-5678", street))
+                .expect(200);
+        return order.pay();
     }
 
     @Test
-    void a_wish_for_more_is_granted_in_part(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/events/closed");
+    void a_wish_for_more_is_granted_in_part() {
+        var customer = shop.newShopper();
+        var release = closedReleaseWithWish(merchant.addWine(6), customer);
+        openAsAdministrator("/console/events/" + release.id());
 
-        button(page, "Grant").click();
-        assertThat(dialog(page).getByLabel("Bottles")).hasValue("3");
-        dialog(page).getByLabel("Bottles").fill("2");
-        confirm(page);
+        button("Grant").click();
+        assertThat(dialog().getByLabel("Bottles")).hasValue("3");
+        dialog().getByLabel("Bottles").fill("2");
+        confirm();
 
-        assertThat(link(page, "7F50 D1A6")).isVisible();
-        assertThat(shop.console.actions)
-                .containsExactly("/api/events/closed/wishes/w1/grant {quantity=2}");
+        var wish = customer.login().get(release.path() + "/wishes/me").expect(200).body();
+        assertThat(wish.get("granted").asInt()).isEqualTo(2);
+        assertThat(link(numberOf(new Order(customer, wish.get("orderId").asString()))).first())
+                .isVisible();
     }
 
     @Test
-    void a_campaign_starts_and_another_is_closed_and_its_coupons_end(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/coupons");
+    void a_campaign_starts_and_another_is_closed_and_its_coupons_end() {
+        var end = atHour(30, 23);
+        var name = unique("Autumn");
+        var path =
+                "/api/coupon-campaigns/" + merchant.startCampaign(12, 5_000, Map.of("name", name));
+        closeCampaignsAfterTest();
+        openAsAdministrator("/console/coupons");
         action(page, "New campaign").click();
         page.getByText("Percent", exactly()).click();
-        send(
-                page,
+        sendForm(
                 "",
                 "Start campaign",
                 Map.of(
                         "Name", "New year",
                         "How much (%)", "10",
                         "Coupons", "500",
-                        "Valid until", "2099-12-31T23:59"));
+                        "Valid until", typed(end)));
         assertThat(page.getByText("Saved.")).isVisible();
-        button(page, "Issue more").first().click();
-        dialog(page).getByLabel("Coupons").fill("100");
-        confirm(page);
-        button(page, "Close").first().click();
-        assertThat(dialog(page)).containsText("12 are left");
-        dialog(page).getByText("Also revoke the unused coupons").click();
-        dialog(page).getByLabel("Reason").fill("100 % by mistake");
-        confirm(page);
+        button(row(name), "Issue more").click();
+        dialog().getByLabel("Coupons").fill("100");
+        confirm();
+        button(row(name), "Close").click();
+        assertThat(dialog()).containsText(Pattern.compile("(12|112) are left"));
+        dialog().getByText("Also revoke the unused coupons").click();
+        dialog().getByLabel("Reason").fill("100 % by mistake");
+        confirm();
 
-        assertThat(page.getByText("closed", exactly())).isVisible();
-        assertThat(shop.console.actions)
+        assertThat(row(name).locator(":text-is('closed')")).isVisible();
+        assertThat(sentChanges())
+                .map(it -> it.replace("\"", ""))
                 .containsExactly(
-                        "/api/coupon-campaigns {name=New year, discount={type=PERCENT, value=10},"
-                                + " quantity=500, minimumSubtotal=0,"
-                                + " validUntil=2099-12-31T14:59:00.000Z}",
-                        "/api/coupon-campaigns/c1/issues {quantity=100}",
-                        "/api/coupon-campaigns/c1/close {reason=100 % by mistake, revoke=true}");
+                        "/api/coupon-campaigns {name:New year,discount:{type:PERCENT,value:10},quantity:500,minimumSubtotal:0,validUntil:"
+                                + end.toString().replace("Z", ".000Z}"),
+                        path + "/issues {quantity:100}",
+                        path + "/close {reason:100 % by mistake,revoke:true}");
     }
 
     @Test
-    void a_mail_is_read_and_sent_again(Page page) {
-        logIn(page, address);
-        page.navigate(address + "/console/mails");
-        page.getByText("Your order 7F50 D1A6").click();
-        assertThat(page.getByText("Please pay by 14:09.")).isVisible();
-        button(page, "Send again").first().click();
-        button(page, "Resume sending").click();
-        dialog(page).getByLabel("Reason").fill("it works again");
-        confirm(page);
+    void a_mail_is_read_and_sent_again() {
+        var customer = newCustomer("Kim Seoyeon");
+        var order = customer.order(merchant.addWine(1), 1);
+        customer.awaitMails("ORDER_ACCEPTED");
+        var bouncing = unique("bounce+kim") + "@simulator.amazonses.com";
+        var account = Map.of("email", bouncing, "name", "Kim", "password", unique("cellar door"));
+        shop.gateway().post("/api/users", null, account).expect(201);
+        eventually()
+                .until(() ->
+                        merchant.read("/api/notifications/suppressions")
+                                .toString()
+                                .contains(bouncing));
+        openAsAdministrator("/console/mails?orderId=" + order.id());
 
-        assertThat(page.getByText("lifted", exactly())).isVisible();
-        assertThat(shop.console.actions).hasSize(2);
-        page.navigate(address + "/console/audit");
-        button(page, "Check now").click();
+        var subject = "Your wines are set aside";
+        page.locator("summary").getByText(subject).click();
+        assertThat(page.locator("td pre")).containsText("Kim Seoyeon");
+        button("Send again").click();
+        button(row(bouncing), "Resume sending").click();
+        dialog().getByLabel("Reason").fill("it works again");
+        confirm();
+
+        assertThat(row(bouncing)).containsText("lifted");
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.mailbox().to(customer.login().email()))
+                                .filteredOn(mail -> mail.subject().contains(subject))
+                                .hasSize(2));
+    }
+
+    @Test
+    void an_audit_shows_its_progress_also_after_a_reload() {
+        // The audit of a small shop ends before the page can show its progress.
+        var isRunning = new AtomicBoolean(true);
+        alter(
+                "/api/audit/latest",
+                latest -> {
+                    if (isRunning.get() && !sentChanges().isEmpty()) {
+                        ((ObjectNode) latest).put("percentDone", 40);
+                    }
+                });
+        openAsAdministrator("/console/audit");
+
+        button("Check now").click();
         assertThat(page.locator("progress")).hasAttribute("value", "40");
         page.reload();
         assertThat(page.getByText("40% checked")).isVisible();
-        shop.console.finishAudit();
-        assertThat(page.getByText("1,203 in the ledger")).isVisible();
+        isRunning.set(false);
+
         assertThat(page.locator("progress")).isHidden();
+        assertThat(row("no ended order holds stock")).containsText("holds");
     }
 
     /// Opens a form by its title, fills it in and sends it.
-    private static void send(Page page, String title, String button, Map<String, String> fields) {
-        if (button(page, button).isHidden()) {
+    private void sendForm(String title, String button, Map<String, String> fields) {
+        if (button(button).isHidden()) {
             page.getByText(title, exactly()).first().click();
         }
-        var form =
-                page.locator("form")
-                        .filter(new Locator.FilterOptions().setHas(button(page, button)));
+        var form = page.locator("form").filter(new Locator.FilterOptions().setHas(button(button)));
         fields.forEach((label, value) ->
                 form.getByLabel(label, new Locator.GetByLabelOptions().setExact(true)).fill(value));
-        button(page, button).click();
-    }
-
-    private static void confirm(Page page) {
-        dialog(page).locator("button.danger").click();
-        assertThat(dialog(page)).isHidden();
-    }
-
-    private static Locator dialog(Page page) {
-        return page.getByRole(AriaRole.DIALOG);
+        button(button).click();
     }
 
     private static Page.GetByTextOptions exactly() {
