@@ -1,7 +1,6 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.shop.Shop.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -131,16 +130,7 @@ abstract class ConsoleTest extends BrowserTest {
         // The checklist gives the administrator's account the language of the console.
         var locale = Map.of("locale", merchant.read("/api/users/me").get("locale"));
         merchant.afterTest(() -> merchant.login().patch("/api/users/me", locale).expect(200));
-        merchant.afterTest(() -> awaitOpening(true));
-        merchant.changeSettings("opening", opening -> opening.put("open", false));
-        awaitOpening(false);
-    }
-
-    private void awaitOpening(boolean isOpen) {
-        var setting = "&quot;open&quot;:" + isOpen;
-        eventually()
-                .until(() ->
-                        shop.gateway().get("/console", null).body().asString().contains(setting));
+        merchant.changeAccess("opening", opening -> opening.put("open", false));
     }
 
     /// Plans a release for tomorrow.
