@@ -7,16 +7,9 @@ import com.networknt.schema.dialect.Dialects;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.server.PathContainer;
-import org.springframework.web.reactive.function.server.EntityResponse;
-import org.springframework.web.reactive.function.server.HandlerFilterFunction;
-import org.springframework.web.reactive.function.server.HandlerFunction;
-import org.springframework.web.reactive.function.server.ServerRequest;
-import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
-
-import reactor.core.publisher.Mono;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,9 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/// Compares the requests of the pages, and the answers of the [FakeShop], with `docs/openapi.yaml`.
-/// The real services' answers need no check here, because that document is generated from them.
-final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, ServerResponse> {
+/// Compares the requests of the pages with `docs/openapi.yaml`. The services' answers need no check
+/// here, because that document is generated from them.
+final class OpenApiCheck {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String LOCATION = "urn:winemall:openapi";
@@ -72,17 +65,6 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
         return taken;
     }
 
-    /// The `operationId` of a request.
-    static String nameOf(ServerRequest request) {
-        return DOCUMENT.at(operationOf(request).orElseThrow()).get("operationId").asString();
-    }
-
-    /// The first status that the document has for a request.
-    static int statusOf(ServerRequest request) {
-        var answers = DOCUMENT.at(operationOf(request).orElseThrow()).get("responses");
-        return Integer.parseInt(answers.propertyNames().iterator().next());
-    }
-
     /// Checks a request that a browser has sent. Only calls of the shop's API count.
     void check(Request request) {
         var url = UriComponentsBuilder.fromUriString(request.url()).build();
@@ -100,22 +82,8 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
         var type = MediaType.APPLICATION_JSON;
         if (type.toString().equals(request.headers().get("content-type"))
                 && request.postData() != null) {
-            validate(call, operation + "/requestBody", type, JSON.readTree(request.postData()));
+            validate(call, operation, type, JSON.readTree(request.postData()));
         }
-    }
-
-    @Override
-    public Mono<ServerResponse> filter(
-            ServerRequest request, HandlerFunction<ServerResponse> next) {
-        var operation = operationOf(request).orElse(null);
-        if (operation == null) {
-            report(callOf(request), "no such operation");
-            return next.handle(request);
-        }
-        checkQuery(callOf(request), request.queryParams().keySet(), operation);
-        return checkBody(request, operation)
-                .flatMap(next::handle)
-                .doOnNext(response -> checkResponse(request, operation, response));
     }
 
     private void checkQuery(String call, Set<String> parameters, String operation) {
@@ -125,51 +93,8 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
                 .forEach(name -> report(call, "no parameter " + name));
     }
 
-    /// @return the request with a body that can be read again
-    private Mono<ServerRequest> checkBody(ServerRequest request, String operation) {
-        if (request.headers()
-                .contentType()
-                .filter(MediaType.APPLICATION_JSON::includes)
-                .isEmpty()) {
-            return Mono.just(request);
-        }
-        return request.bodyToMono(String.class)
-                .doOnNext(body ->
-                        validate(
-                                callOf(request),
-                                operation + "/requestBody",
-                                MediaType.APPLICATION_JSON,
-                                JSON.readTree(body)))
-                .defaultIfEmpty("")
-                .map(body -> ServerRequest.from(request).body(body).build());
-    }
-
-    private void checkResponse(ServerRequest request, String operation, ServerResponse response) {
-        var status = response.statusCode();
-        var answer =
-                status.isError()
-                        ? "/components/responses/Problem"
-                        : operation + "/responses/" + status.value();
-        if (DOCUMENT.at(answer).isMissingNode()) {
-            report(callOf(request), "no status " + status.value());
-        } else if (response instanceof EntityResponse<?> body
-                && !(body.entity() instanceof byte[])) {
-            var type =
-                    Objects.requireNonNullElse(
-                            response.headers().getContentType(), MediaType.APPLICATION_JSON);
-            validate(
-                    callOf(request),
-                    answer,
-                    type,
-                    body.entity() instanceof String json
-                            ? JSON.readTree(json)
-                            : JSON.valueToTree(body.entity()));
-        }
-    }
-
-    /// @param message a JSON pointer to a request body or a response
-    private void validate(String call, String message, MediaType type, JsonNode body) {
-        var schema = message + "/content/" + escape(type.toString()) + "/schema";
+    private void validate(String call, String operation, MediaType type, JsonNode body) {
+        var schema = operation + "/requestBody/content/" + escape(type.toString()) + "/schema";
         if (DOCUMENT.at(schema).isMissingNode()) {
             if (!body.equals(JSON.createObjectNode())) {
                 report(call, "no body at " + schema);
@@ -183,14 +108,6 @@ final class OpenApiCheck implements HandlerFilterFunction<ServerResponse, Server
 
     private void report(String call, String violation) {
         violations.add(call + ": " + violation);
-    }
-
-    private static String callOf(ServerRequest request) {
-        return request.method() + " " + request.path();
-    }
-
-    private static Optional<String> operationOf(ServerRequest request) {
-        return operationOf(request.method().name(), request.path());
     }
 
     /// @return a JSON pointer into the document

@@ -12,7 +12,6 @@ import com.microsoft.playwright.WebSocketRoute;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
-import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -984,63 +983,5 @@ class StorefrontIT extends ShoppingTest {
         var codes = new TimeBasedOneTimePasswordGenerator();
         var key = new SecretKeySpec(new Base32().decode(secret), codes.getAlgorithm());
         return codes.generateOneTimePasswordString(key, time);
-    }
-
-    /// Leaves the cookies and the stored values of a login, and ends on an empty document. This
-    /// saves each test the two page loads of [#logInWithForm].
-    static void logIn(Page page, String address) {
-        var credentials =
-                RequestOptions.create()
-                        .setHeader("Sec-Fetch-Site", "same-origin")
-                        .setData(Map.of("email", "kim@example.com", "password", FakeShop.PASSWORD));
-        assertThat(page.request().post(address + "/api/session", credentials)).isOK();
-        var member = page.request().get(address + "/api/users/me");
-        assertThat(member).isOK();
-
-        // Only a document of the shop's origin can write to its storage.
-        var empty = address + "/empty";
-        var document =
-                new Route.FulfillOptions()
-                        .setContentType("text/html")
-                        .setBody("<!DOCTYPE html><link rel=\"icon\" href=\"data:,\">");
-        page.route(empty, route -> route.fulfill(document));
-        page.navigate(empty);
-        page.unroute(empty);
-        page.evaluate(
-                """
-                member => {
-                  localStorage.setItem("member", member);
-                  localStorage.setItem("language", localStorage.getItem("language") ?? "en");
-                }
-                """,
-                member.text());
-    }
-
-    /// Ends on the first page, with the scripts in the browser's cache, as a customer's login does.
-    static void logInWithForm(Page page, String address) {
-        page.navigate(address + "/login");
-        page.getByLabel("Email address").fill("kim@example.com");
-        page.getByLabel("Password").fill(FakeShop.PASSWORD);
-        button(page, "Sign in").click();
-        page.waitForURL(address + "/");
-    }
-
-    /// Goes from a wine's page to the checkout.
-    static void checkOut(Page page) {
-        button(page, "Add to basket").click();
-        link(page, "Go to basket").click();
-        assertThat(heading(page, "Basket")).isVisible();
-    }
-
-    static Locator heading(Page page, String name) {
-        return page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setName(name));
-    }
-
-    static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
-    }
-
-    static Locator link(Page page, String name) {
-        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name));
     }
 }
