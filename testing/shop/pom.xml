@@ -66,6 +66,14 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The classes named ...Test are base classes, for which no JVM has to start. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <skip>true</skip>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Prints the name of each journey, so that the output of "mvn verify" says what was shown. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -114,13 +122,6 @@
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>
           <version>${json-schema-validator.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.winemall</groupId>
-          <artifactId>gateway</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
       </dependencies>
