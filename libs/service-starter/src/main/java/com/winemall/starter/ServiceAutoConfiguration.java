@@ -24,7 +24,8 @@ public class ServiceAutoConfiguration {
         return Clock.tick(Clock.systemUTC(), Duration.of(1, ChronoUnit.MICROS));
     }
 
-    /// Other services read from the id of an order when it was placed, so ids have the clock's time.
+    /// Other services read from the id of an order when it was placed, so ids have the clock's
+    /// time.
     @Bean
     FreshIds freshIds(Clock clock) {
         return new TimeOrderedEpochFactory(clock)::create;

@@ -10,7 +10,6 @@ import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.shop.Shop.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -15,17 +14,15 @@ import com.winemall.shop.Merchant;
 import com.winemall.shop.Shop;
 import com.winemall.shop.ShopTest;
 import com.winemall.shop.Shopper;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.extension.ExtendWith;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A test of the pages, in a browser and on the real shop. It fails if a page sends a request that
 /// `docs/openapi.yaml` does not describe.

@@ -3,6 +3,7 @@ package com.winemall.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.winemall.embedded.FreePorts;
 import com.winemall.shop.FailingWine;
 import com.winemall.shop.Shop;

@@ -3,6 +3,7 @@ package com.winemall.pages;
 import static com.winemall.pages.ShoppingTest.pageOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.winemall.shop.FailingWine;
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Shop;

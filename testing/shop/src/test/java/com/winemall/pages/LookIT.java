@@ -3,6 +3,7 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.winemall.shop.FailingWine;
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Shop;

@@ -1,6 +1,7 @@
 package com.winemall.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Sale;
 import com.winemall.shop.Shop;

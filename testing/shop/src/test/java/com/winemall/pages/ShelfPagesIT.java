@@ -2,6 +2,7 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import java.util.Map;
 import java.util.regex.Pattern;

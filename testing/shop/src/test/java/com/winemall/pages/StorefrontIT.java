@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Shopper.atOnce;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;

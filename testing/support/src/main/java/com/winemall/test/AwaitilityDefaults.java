@@ -17,9 +17,7 @@ public final class AwaitilityDefaults implements LauncherSessionListener {
     public void launcherSessionOpened(LauncherSession session) {
         Awaitility.setDefaultTimeout(TIMEOUT);
         Awaitility.setDefaultPollDelay(Duration.ZERO);
-        Awaitility.setDefaultPollInterval(
-                (polls, _) ->
-                        Duration.ofMillis(
-                                Math.min(INTERVAL_STEP_MILLIS * polls, INTERVAL_MAX_MILLIS)));
+        Awaitility.setDefaultPollInterval((polls, _) ->
+                Duration.ofMillis(Math.min(INTERVAL_STEP_MILLIS * polls, INTERVAL_MAX_MILLIS)));
     }
 }

@@ -43,7 +43,8 @@ public final class TestClock extends Clock {
     /// @throws IllegalArgumentException if [#RUNNING] would go back, which no other test expects
     public void advance(Duration by) {
         if (equals(RUNNING) && by.isNegative()) {
-            throw new IllegalArgumentException("The running clock cannot go back by " + by.negated());
+            throw new IllegalArgumentException(
+                    "The running clock cannot go back by " + by.negated());
         }
         advanced.accumulateAndGet(by, Duration::plus);
         schedulers.forEach(scheduler -> scheduler.runDueTimers(by));

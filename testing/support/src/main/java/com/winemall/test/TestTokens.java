@@ -123,7 +123,8 @@ public final class TestTokens {
 
     /// `alg: none`.
     public static String unsigned(CustomerId id) {
-        return new PlainJWT(claims(id, List.of("ADMIN"), TestClock.now().plus(LIFETIME))).serialize();
+        return new PlainJWT(claims(id, List.of("ADMIN"), TestClock.now().plus(LIFETIME)))
+                .serialize();
     }
 
     private static String customerWith(CustomerId id, String claim, @Nullable Object value) {
