@@ -3,7 +3,6 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -11,13 +10,18 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import com.winemall.shop.Login;
 import com.winemall.shop.Merchant;
+import com.winemall.shop.Order;
 import com.winemall.shop.Shop;
 import com.winemall.shop.ShopTest;
 import com.winemall.shop.Shopper;
+import com.winemall.shop.Wine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -178,5 +182,62 @@ abstract class BrowserTest {
     static void press(Locator locator, String key) {
         locator.focus();
         locator.page().keyboard().press(key);
+    }
+
+    String titleOf(Wine wine) {
+        return merchant.read(wine.path()).get("title").asString();
+    }
+
+    /// Logs the browser in as the administrator, and opens a page.
+    void openAsAdministrator(String path) {
+        logIn(merchant.login());
+        open(path);
+    }
+
+    /// Ships a paid order under a tracking number of its own.
+    Order ship(Order order) {
+        merchant.post(
+                order.path() + "/shipment",
+                Map.of("carrier", "CJ", "trackingNumber", newTrackingNumber()));
+        return order;
+    }
+
+    /// The shop refuses a number that a parcel of another customer has.
+    static String newTrackingNumber() {
+        return Long.toString(new Random().nextLong(600_000_000_000L, 700_000_000_000L));
+    }
+
+    static String idOf(Shopper customer) {
+        return customer.login().get("/api/users/me").expect(200).body().get("id").asString();
+    }
+
+    /// Returns the number by which pages and mails name an order.
+    static String numberOf(Order order) {
+        var digits = order.id().substring(order.id().length() - 8).toUpperCase(Locale.ROOT);
+        return digits.substring(0, 4) + " " + digits.substring(4);
+    }
+
+    /// Returns a word that no other test uses, for names that the whole shop shares.
+    static String unique(String word) {
+        return word + "-" + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    /// Returns the rows of tables that contain a text.
+    Locator row(String text) {
+        return page.locator("tbody tr").filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    static Map<String, ?> deliveryTo(String recipient, String phone, String street) {
+        var home =
+                Map.of(
+                        "recipient",
+                        recipient,
+                        "phone",
+                        phone,
+                        "postalCode",
+                        "04524",
+                        "line1",
+                        street);
+        return Map.of("type", "DELIVERY", "address", home);
     }
 }

@@ -6,8 +6,8 @@ import static com.winemall.pages.Console.openAction;
 import static com.winemall.pages.Console.tab;
 import static com.winemall.shop.Stock.available;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.winemall.shop.Wine;
 import java.io.IOException;
@@ -397,7 +397,7 @@ class ConsoleFormsIT extends ConsoleTest {
     void a_shop_in_euros_takes_amounts_as_people_write_them() {
         var order = shop.newShopper().buy(merchant.addWine(2), 2);
         closeCampaignsAfterTest();
-        page.route(address + "/console/**", PickupPagesIT::sellFromFrance);
+        page.route(address + "/console/**", ConsoleFormsIT::sellFromFrance);
         open("/console/new-wine");
         page.getByLabel("Price (EUR)").fill("19.99");
         assertThat(page.locator(".product-card")).containsText("€19.99");
@@ -553,5 +553,21 @@ class ConsoleFormsIT extends ConsoleTest {
     private void delete() {
         button("Delete").click();
         page.locator("dialog[open] button.danger").click();
+    }
+
+    /// Changes what the page reads from its document.
+    private static void sellFromFrance(Route route) {
+        var document = route.fetch();
+        route.fulfill(
+                new Route.FulfillOptions()
+                        .setResponse(document)
+                        .setBody(
+                                document.text()
+                                        .replace(
+                                                "KRW&quot;,&quot;currencyDigits&quot;:0",
+                                                "EUR&quot;,&quot;currencyDigits&quot;:2")
+                                        .replace(
+                                                "&quot;country&quot;:&quot;KR&quot;",
+                                                "&quot;country&quot;:&quot;FR&quot;")));
     }
 }

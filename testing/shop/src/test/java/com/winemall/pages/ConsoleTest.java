@@ -3,7 +3,6 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Response;
@@ -23,10 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -85,12 +81,6 @@ abstract class ConsoleTest extends BrowserTest {
         // A route cannot fetch its answer while the browser closes.
         page.unrouteAll();
         assertThat(forbidden).isEmpty();
-    }
-
-    /// Logs the browser in as the administrator, and opens a page.
-    void openAsAdministrator(String path) {
-        logIn(merchant.login());
-        open(path);
     }
 
     /// @param role `CELLAR` or `SUPPORT`
@@ -217,10 +207,6 @@ abstract class ConsoleTest extends BrowserTest {
         page.locator("select[name=productId]").last().selectOption(wine.id());
     }
 
-    String titleOf(Wine wine) {
-        return merchant.read(wine.path()).get("title").asString();
-    }
-
     /// Returns the requests other than `GET` that the page has sent, each as its path and its body.
     List<String> sentChanges() {
         return changes.stream()
@@ -313,11 +299,6 @@ abstract class ConsoleTest extends BrowserTest {
                 .getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
     }
 
-    /// Returns the rows of tables that contain a text.
-    Locator row(String text) {
-        return page.locator("tbody tr").filter(new Locator.FilterOptions().setHasText(text));
-    }
-
     static Locator button(Locator within, String name) {
         return within.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name));
     }
@@ -326,51 +307,9 @@ abstract class ConsoleTest extends BrowserTest {
         return new FilePayload("list.csv", "text/csv", text.getBytes(UTF_8));
     }
 
-    /// Returns the number by which pages and mails name an order.
-    static String numberOf(Order order) {
-        var digits = order.id().substring(order.id().length() - 8).toUpperCase(Locale.ROOT);
-        return digits.substring(0, 4) + " " + digits.substring(4);
-    }
-
-    static String idOf(Shopper customer) {
-        return customer.login().get("/api/users/me").expect(200).body().get("id").asString();
-    }
-
-    /// Returns a word that no other test uses, for names that the whole shop shares.
-    static String unique(String word) {
-        return word + "-" + UUID.randomUUID().toString().substring(0, 8);
-    }
-
-    static Map<String, ?> deliveryTo(String recipient, String phone, String street) {
-        var home =
-                Map.of(
-                        "recipient",
-                        recipient,
-                        "phone",
-                        phone,
-                        "postalCode",
-                        "04524",
-                        "line1",
-                        street);
-        return Map.of("type", "DELIVERY", "address", home);
-    }
-
     /// Orders bottles, and pays them by card.
     static Order buy(Shopper customer, Wine wine, int bottles, Map<String, ?> fulfilment) {
         return customer.order(wine, bottles, Map.of("fulfilment", fulfilment)).pay();
-    }
-
-    /// Ships a paid order under a tracking number of its own.
-    Order ship(Order order) {
-        merchant.post(
-                order.path() + "/shipment",
-                Map.of("carrier", "CJ", "trackingNumber", newTrackingNumber()));
-        return order;
-    }
-
-    /// The shop refuses a number that a parcel of another customer has.
-    static String newTrackingNumber() {
-        return Long.toString(new Random().nextLong(600_000_000_000L, 700_000_000_000L));
     }
 
     /// Returns a delivered order of one bottle, whose customer has announced its return.

@@ -2,10 +2,8 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.SelectOption;
 import java.time.Duration;
@@ -162,22 +160,6 @@ class PickupPagesIT extends ShoppingTest {
         assertThat(page.locator("[name=country]")).hasValue("FR");
         button("One more").click();
         assertThat(order("€4,500.00")).isVisible();
-    }
-
-    /// Changes what the page reads from its document.
-    static void sellFromFrance(Route route) {
-        var document = route.fetch();
-        route.fulfill(
-                new Route.FulfillOptions()
-                        .setResponse(document)
-                        .setBody(
-                                document.text()
-                                        .replace(
-                                                "KRW&quot;,&quot;currencyDigits&quot;:0",
-                                                "EUR&quot;,&quot;currencyDigits&quot;:2")
-                                        .replace(
-                                                "&quot;country&quot;:&quot;KR&quot;",
-                                                "&quot;country&quot;:&quot;FR&quot;")));
     }
 
     private Locator order(String amount) {

@@ -2,9 +2,7 @@ package com.winemall.pages;
 
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.microsoft.playwright.APIResponse;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.winemall.shop.Login;
@@ -17,10 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -80,10 +75,6 @@ abstract class ShoppingTest extends BrowserTest {
     /// Returns a wine of a new mall, which a test must not change.
     Wine sampleWine(String words) {
         return new Wine(merchant.read("/api/products?q=" + words).at("/content/0/id").asString());
-    }
-
-    String titleOf(Wine wine) {
-        return merchant.read(wine.path()).get("title").asString();
     }
 
     /// Returns an order of two bottles for 450,000 won in all, which can be paid.
@@ -226,11 +217,6 @@ abstract class ShoppingTest extends BrowserTest {
         return route.fetch(new Route.FetchOptions().setHeaders(headers));
     }
 
-    void openAsAdministrator(String path) {
-        logIn(merchant.login());
-        open(path);
-    }
-
     void openAs(String role, String path) {
         page.onResponse(response -> {
             if (response.status() == 403) {
@@ -239,48 +225,6 @@ abstract class ShoppingTest extends BrowserTest {
         });
         logIn(newStaff(role));
         open(path);
-    }
-
-    Order ship(Order order) {
-        merchant.post(
-                order.path() + "/shipment",
-                Map.of("carrier", "CJ", "trackingNumber", newTrackingNumber()));
-        return order;
-    }
-
-    static String newTrackingNumber() {
-        return Long.toString(new Random().nextLong(600_000_000_000L, 700_000_000_000L));
-    }
-
-    static String idOf(Shopper customer) {
-        return customer.login().get("/api/users/me").expect(200).body().get("id").asString();
-    }
-
-    static String numberOf(Order order) {
-        var digits = order.id().substring(order.id().length() - 8).toUpperCase(Locale.ROOT);
-        return digits.substring(0, 4) + " " + digits.substring(4);
-    }
-
-    static String unique(String word) {
-        return word + "-" + UUID.randomUUID().toString().substring(0, 8);
-    }
-
-    Locator row(String text) {
-        return page.locator("tbody tr").filter(new Locator.FilterOptions().setHasText(text));
-    }
-
-    static Map<String, ?> deliveryTo(String recipient, String phone, String street) {
-        var home =
-                Map.of(
-                        "recipient",
-                        recipient,
-                        "phone",
-                        phone,
-                        "postalCode",
-                        "04524",
-                        "line1",
-                        street);
-        return Map.of("type", "DELIVERY", "address", home);
     }
 
     /// Opens a page, and returns when the gateway has confirmed its WebSocket.
