@@ -3,6 +3,7 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;

@@ -6,6 +6,7 @@ import static com.winemall.pages.Console.openAction;
 import static com.winemall.pages.Console.tab;
 import static com.winemall.shop.Stock.available;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;

@@ -2,6 +2,7 @@ package com.winemall.pages;
 
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
