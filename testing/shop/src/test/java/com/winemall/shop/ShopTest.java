@@ -11,6 +11,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -28,12 +29,18 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 public @interface ShopTest {
 
-    final class OneShop implements ParameterResolver, AfterEachCallback {
+    final class OneShop implements BeforeAllCallback, ParameterResolver, AfterEachCallback {
 
         /// Returns the shop, which the first call starts.
-        public static Shop of(ExtensionContext context) {
+        private static Shop of(ExtensionContext context) {
             return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(Shop.class))
                     .computeIfAbsent(Shop.class, _ -> new Shop(), Shop.class);
+        }
+
+        /// Starts the shop before the first test, whose reported time would otherwise include that.
+        @Override
+        public void beforeAll(ExtensionContext context) {
+            of(context);
         }
 
         @Override
