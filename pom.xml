@@ -133,8 +133,9 @@
     <!-- "containers" (by -Pcontainers) runs the same tests on Testcontainers -->
     <winemall.test.backends>embedded</winemall.test.backends>
     <!-- Most of a test JVM's life is its start: it neither optimises nor verifies classes, and new ones and their code cause no full collection. -->
-    <winemall.test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow ${winemall.test.pages}</winemall.test.jvm>
-    <winemall.test.pages/>
+    <winemall.test.jvm>${winemall.test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow ${winemall.test.huge-pages}</winemall.test.jvm>
+    <winemall.test.heap>-Xms512m -Xmx1g</winemall.test.heap>
+    <winemall.test.huge-pages/>
     <!-- The journeys of testing/shop are the only integration tests of a plain "mvn verify". -->
     <skipITs>true</skipITs>
     <!-- The tags of the tests that run; see the profiles "slow" and "nightly". -->
@@ -809,7 +810,7 @@
         </os>
       </activation>
       <properties>
-        <winemall.test.pages>-XX:+UseTransparentHugePages</winemall.test.pages>
+        <winemall.test.huge-pages>-XX:+UseTransparentHugePages</winemall.test.huge-pages>
       </properties>
     </profile>
     <profile>

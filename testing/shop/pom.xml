@@ -14,6 +14,8 @@
 
   <properties>
     <skipITs>false</skipITs>
+    <!-- A full garbage collection would stop the services and Kafka for so long that the consumers lose their groups. -->
+    <winemall.test.heap>-Xms2560m -Xmx2560m</winemall.test.heap>
   </properties>
 
   <dependencies>
