@@ -138,11 +138,11 @@ final class Programs implements AutoCloseable {
         return options(arguments.stream());
     }
 
+    /// Unlike the services, a simulator registers Spring's shutdown hook, which stops the servers.
     private ConfigurableApplicationContext startSimulator(String name) {
         var gateway = address("gateway");
         return SimulatorsApplication.simulator(name)
                 .initializers(context -> prepareSimulator((GenericApplicationContext) context))
-                .registerShutdownHook(false)
                 .run(
                         options(
                                 Stream.of(
