@@ -366,9 +366,9 @@ class ClaimIT {
 
     @Test
     void concurrent_claims_get_no_more_than_the_quantity_and_no_position_twice() {
-        var campaign = mall.campaignOf(30);
-        var other = mall.campaignOf(30);
-        var customers = customers(90);
+        var campaign = mall.campaignOf(100);
+        var other = mall.campaignOf(100);
+        var customers = customers(300);
 
         var accepted =
                 AllAtOnce.run(4, seed -> claimAll(shuffled(customers, seed), campaign, other))
@@ -376,11 +376,11 @@ class ClaimIT {
                         .flatMap(List::stream)
                         .toList();
 
-        assertThat(accepted).hasSize(180);
-        assertThat(accepted.stream().filter(ClaimIT::isAssigned).distinct()).hasSize(60);
+        assertThat(accepted).hasSize(600);
+        assertThat(accepted.stream().filter(ClaimIT::isAssigned).distinct()).hasSize(200);
         assertThat(positions(accepted))
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(oneTo(60).stream(), oneTo(60).stream()).toList());
+                        Stream.concat(oneTo(200).stream(), oneTo(200).stream()).toList());
     }
 
     @Test

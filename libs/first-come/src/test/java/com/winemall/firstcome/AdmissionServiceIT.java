@@ -162,7 +162,7 @@ class AdmissionServiceIT {
     @Test
     void a_crowd_that_clicks_twice_gets_all_units_once_and_numbers_without_gaps() {
         var pool = open(terms(100));
-        var clicks = new ArrayList<>(people(600));
+        var clicks = new ArrayList<>(people(2_000));
         clicks.addAll(List.copyOf(clicks));
         Collections.shuffle(clicks);
 
@@ -174,7 +174,7 @@ class AdmissionServiceIT {
                 .containsExactlyInAnyOrderElementsOf(numbers(100));
         assertThat(admitted.stream().map(Admission::person)).doesNotHaveDuplicates();
         assertThat(told.stream().filter(AdmissionResult.AlreadyIn.class::isInstance)).hasSize(100);
-        assertThat(told.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(1_000);
+        assertThat(told.stream().filter(AdmissionResult.SoldOut.class::isInstance)).hasSize(3_800);
         assertThat(wares(pool)).isEqualTo(100);
         assertInOrderOfArrival(pool);
         assertNoDrift(pool);
@@ -828,16 +828,16 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_closed_during_a_rush_keeps_its_admissions_and_returns_the_rest() {
-        var pool = open(withQueue(300));
+        var pool = open(withQueue(1_000));
         var closing = new AtomicBoolean();
 
         var told =
                 crowd(
-                        people(450),
+                        people(1_500),
                         person -> {
                             var answer = decide(service, pool, arrival(person));
                             if (answer instanceof AdmissionResult.Admitted admitted
-                                    && Objects.requireNonNull(admitted.admission().number()) > 90
+                                    && Objects.requireNonNull(admitted.admission().number()) > 300
                                     && closing.compareAndSet(false, true)) {
                                 pools.close(pool);
                             }
@@ -845,8 +845,8 @@ class AdmissionServiceIT {
                         });
 
         int admitted = admissions(told).size();
-        assertThat(admitted).isBetween(90, 300);
-        awaitSettled(pool, 300 - admitted);
+        assertThat(admitted).isBetween(300, 1_000);
+        awaitSettled(pool, 1_000 - admitted);
         assertThat(wares(pool)).isEqualTo(admitted);
         assertThat(count("waiting", pool)).isZero();
         assertNoDrift(pool);
@@ -894,9 +894,9 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_lost_by_redis_during_a_rush_is_rebuilt_from_postgresql() {
-        var pool = open(withQueue(160));
+        var pool = open(withQueue(400));
         var lost = new AtomicBoolean();
-        var crowd = people(600);
+        var crowd = people(1_500);
 
         var told =
                 crowd(
@@ -904,7 +904,7 @@ class AdmissionServiceIT {
                         person -> {
                             var answer = decide(service, pool, arrival(person));
                             if (answer instanceof AdmissionResult.Admitted admitted
-                                    && Objects.requireNonNull(admitted.admission().number()) > 60
+                                    && Objects.requireNonNull(admitted.admission().number()) > 150
                                     && lost.compareAndSet(false, true)) {
                                 forget(pool);
                             }
@@ -920,11 +920,11 @@ class AdmissionServiceIT {
         assertThat(stored.admitted(pool, 0, Integer.MAX_VALUE))
                 .extracting(Admission::reference)
                 .containsAll(admissions(told).stream().map(Admission::reference).toList());
-        assertThat(wares(pool)).isEqualTo(160);
+        assertThat(wares(pool)).isEqualTo(400);
         assertThat(pools.find(pool).orElseThrow())
                 .satisfies(view -> {
-                    assertThat(view.held()).isEqualTo(160);
-                    assertThat(view.waiting()).isEqualTo(440);
+                    assertThat(view.held()).isEqualTo(400);
+                    assertThat(view.waiting()).isEqualTo(1_100);
                 });
         assertNoDrift(pool);
     }

@@ -68,16 +68,16 @@ class RedisRestartIT {
 
     @Test
     void admissions_survive_a_kill_of_redis_during_a_rush() {
-        var pool = terms(120).poolId();
-        pools.open(new PoolTerms(pool, 120, 1, true, 0, TestClock.now().minusSeconds(1), null));
+        var pool = terms(300).poolId();
+        pools.open(new PoolTerms(pool, 300, 1, true, 0, TestClock.now().minusSeconds(1), null));
         var told = new AtomicInteger();
 
         var answers =
                 TestPools.crowd(
-                        people(400),
+                        people(1_000),
                         person -> {
                             var answer = persistently(pool, person);
-                            if (told.incrementAndGet() == 80) {
+                            if (told.incrementAndGet() == 200) {
                                 killRedis();
                                 startRedis();
                             }
@@ -102,7 +102,7 @@ class RedisRestartIT {
                                                 .param("pool", pool)
                                                 .query(UUID.class)
                                                 .list())
-                                .hasSize(120)
+                                .hasSize(300)
                                 .doesNotHaveDuplicates()
                                 .containsAll(toldAdmitted));
         await().atMost(TIMEOUT)
@@ -110,8 +110,8 @@ class RedisRestartIT {
                 .untilAsserted(() -> {
                     var audit = audits.audit(pool).orElseThrow();
                     assertThat(audit.drift()).as(audit.toString()).isZero();
-                    assertThat(audit.redis().held()).isEqualTo(120);
-                    assertThat(audit.redis().waiting()).isEqualTo(280);
+                    assertThat(audit.redis().held()).isEqualTo(300);
+                    assertThat(audit.redis().waiting()).isEqualTo(700);
                 });
     }
 

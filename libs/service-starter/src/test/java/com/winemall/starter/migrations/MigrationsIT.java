@@ -18,22 +18,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 @NeedsBackends
+@Tag("slow")
 class MigrationsIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -71,11 +67,14 @@ class MigrationsIT {
     }
 
     @Test
-    void an_older_version_starts_on_a_newer_schema() {
+    void an_older_version_starts_on_a_newer_schema() throws Exception {
         migrate();
+
         noteMigration(1000, "1000");
 
-        assertThatCode(() -> startHere("run")).doesNotThrowAnyException();
+        var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
+
+        assertThat(ended.exitCode()).as(ended.said()).isZero();
     }
 
     @Test
@@ -159,12 +158,11 @@ class MigrationsIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void await_ends_with_an_error_after_the_timeout(CapturedOutput log) {
-        assertThatThrownBy(() -> startHere("await", "--winemall.migrations-await-max=1s"))
-                .hasRootCauseInstanceOf(InvalidSetting.class);
+    void await_ends_with_an_error_after_the_timeout() throws Exception {
+        var ended = run("await", "--winemall.migrations-await-max=1s");
 
-        assertThat(log.getAll())
+        assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
+        assertThat(ended.said())
                 .contains(
                         "migrations are missing after 1 s of waiting; the first is V1__schema.sql of classpath:db/starter")
                 .contains("Run this version once with winemall.migrations=only");
@@ -228,28 +226,6 @@ class MigrationsIT {
                 .list();
     }
 
-    /// Starts and stops the part of a service that migrates, with the settings of all services.
-    private void startHere(String migrations, String... more) {
-        new SpringApplicationBuilder(
-                        MigrationsOnly.Migrating.class, MigrationsAutoConfiguration.class)
-                .web(WebApplicationType.NONE)
-                .initializers(
-                        it -> it.getBeanFactory().registerSingleton("clock", Clock.systemUTC()))
-                .run(arguments(migrations, more).toArray(String[]::new))
-                .close();
-    }
-
-    private List<String> arguments(String migrations, String... more) {
-        return Stream.concat(
-                        Stream.of(
-                                "--winemall.migrations=" + migrations,
-                                "--spring.datasource.url=" + url,
-                                "--spring.datasource.username=" + USER,
-                                "--spring.datasource.password=" + PASSWORD),
-                        Stream.of(more))
-                .toList();
-    }
-
     /// Runs the service in a new process until it exits.
     private Ended run(String migrations, String... more)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
@@ -266,8 +242,12 @@ class MigrationsIT {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 SERVICE,
-                                "--server.port=0"));
-        command.addAll(arguments(migrations, more));
+                                "--server.port=0",
+                                "--winemall.migrations=" + migrations,
+                                "--spring.datasource.url=" + url,
+                                "--spring.datasource.username=" + USER,
+                                "--spring.datasource.password=" + PASSWORD));
+        command.addAll(List.of(more));
         var process =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
