@@ -8,8 +8,8 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -25,12 +25,24 @@ class HttpFactory implements Factory {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
+    /// For one call. The factory is known to take ten seconds.
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(15);
+
     private final RestClient http;
     private final CircuitBreaker breaker;
 
+    @Autowired
     HttpFactory(
             FactorySettings settings, RestClient.Builder builder, CircuitBreakerRegistry breakers) {
-        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, settings.timeLimit());
+        this(TIME_LIMIT, settings, builder, breakers);
+    }
+
+    HttpFactory(
+            Duration timeLimit,
+            FactorySettings settings,
+            RestClient.Builder builder,
+            CircuitBreakerRegistry breakers) {
+        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
         this.http = builder.baseUrl(settings.url()).requestFactory(timeouts.requests()).build();
         this.breaker = breakers.circuitBreaker("factory");
     }
@@ -80,15 +92,6 @@ class HttpFactory implements Factory {
     }
 
     /// The connection to the factory. Its circuit breaker is configured under `resilience4j`.
-    ///
-    /// @param timeLimit for one call. It is a constant in the shop, and the factory is known to
-    ///   take ten seconds
     @ConfigurationProperties("winemall.replenishment.factory")
-    record FactorySettings(String url, Duration timeLimit) {
-
-        @ConstructorBinding
-        FactorySettings(@DefaultValue("http://127.0.0.1:8090") String url) {
-            this(url, Duration.ofSeconds(15));
-        }
-    }
+    record FactorySettings(@DefaultValue("http://127.0.0.1:8090") String url) {}
 }

@@ -127,16 +127,15 @@ class HttpFactoryTest {
     }
 
     private HttpFactory factory() {
-        var settings =
-                new FactorySettings(
-                        "http://127.0.0.1:" + server.getAddress().getPort(),
-                        silent ? Duration.ofMillis(300) : Duration.ofSeconds(30));
+        var settings = new FactorySettings("http://127.0.0.1:" + server.getAddress().getPort());
+        var timeLimit = silent ? Duration.ofMillis(300) : Duration.ofSeconds(30);
         var breaker =
                 CircuitBreakerConfig.custom()
                         .slidingWindowSize(4)
                         .minimumNumberOfCalls(4)
                         .ignoreExceptions(HttpClientErrorException.class)
                         .build();
-        return new HttpFactory(settings, RestClient.builder(), CircuitBreakerRegistry.of(breaker));
+        return new HttpFactory(
+                timeLimit, settings, RestClient.builder(), CircuitBreakerRegistry.of(breaker));
     }
 }

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
@@ -35,8 +35,10 @@ class PortOneAdultCheck implements AdultCheck {
     private static final Logger log = LoggerFactory.getLogger(PortOneAdultCheck.class);
 
     private static final String SETTINGS = "winemall.identification.portone.";
+    private static final String URL = "https://api.portone.io";
     private static final int DIGITS = 8;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
 
     private final RestClient http;
     private final String storeId;
@@ -44,14 +46,24 @@ class PortOneAdultCheck implements AdultCheck {
     private final FreshIds ids;
 
     /// @throws InvalidSetting if a setting without a default is missing
+    @Autowired
     PortOneAdultCheck(IdentificationSettings settings, RestClient.Builder builder, FreshIds ids) {
+        this(URL, TIME_LIMIT, settings, builder, ids);
+    }
+
+    PortOneAdultCheck(
+            String url,
+            Duration timeLimit,
+            IdentificationSettings settings,
+            RestClient.Builder builder,
+            FreshIds ids) {
         this.ids = ids;
         this.storeId = require("store-id", settings.storeId());
         this.channelKey = require("channel-key", settings.channelKey());
         var secret = require("api-secret", Secret.valueOf(settings.apiSecret()));
-        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, settings.timeLimit());
+        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
         this.http =
-                builder.baseUrl(settings.url())
+                builder.baseUrl(url)
                         .defaultHeader(HttpHeaders.AUTHORIZATION, "PortOne " + secret)
                         .requestFactory(timeouts.requests())
                         .build();
@@ -151,21 +163,7 @@ class PortOneAdultCheck implements AdultCheck {
     /// key come from PortOne's console. If PortOne is the agency, the service does not start
     /// without them. The store's id and the secret default to those of the payments, see
     /// `application.yaml`.
-    ///
-    /// @param url is a constant in the shop, like the time limit
-    /// @param timeLimit for one call
     @ConfigurationProperties("winemall.identification.portone")
     record IdentificationSettings(
-            String url,
-            Duration timeLimit,
-            @Nullable Secret apiSecret,
-            @Nullable String storeId,
-            @Nullable String channelKey) {
-
-        @ConstructorBinding
-        IdentificationSettings(
-                @Nullable Secret apiSecret, @Nullable String storeId, @Nullable String channelKey) {
-            this("https://api.portone.io", Duration.ofSeconds(5), apiSecret, storeId, channelKey);
-        }
-    }
+            @Nullable Secret apiSecret, @Nullable String storeId, @Nullable String channelKey) {}
 }

@@ -119,12 +119,16 @@ class PortOneAdultCheckTest {
     @CsvSource({"404, WORKS", "401, KEY_REFUSED", "403, KEY_REFUSED", "500, NO_ANSWER"})
     void a_probe_tells_a_wrong_key_from_an_outage(int status, ProviderStatus.State state) {
         portOne.answer("GET /identity-verifications/" + "0".repeat(32), status, "{}");
-        var settings =
-                new IdentificationSettings(
-                        portOne.url(), PATIENT, new Secret("secret"), "store-1", "channel-1");
+        var settings = new IdentificationSettings(new Secret("secret"), "store-1", "channel-1");
 
         var probed =
-                new PortOneAdultCheck(settings, RestClient.builder(), () -> new UUID(0, 0)).probe();
+                new PortOneAdultCheck(
+                                portOne.url(),
+                                PATIENT,
+                                settings,
+                                RestClient.builder(),
+                                () -> new UUID(0, 0))
+                        .probe();
 
         assertThat(probed.state()).isEqualTo(state);
     }
@@ -155,8 +159,9 @@ class PortOneAdultCheckTest {
 
     private AdultCheck agency(@Nullable String storeId, Duration timeLimit) {
         return new PortOneAdultCheck(
-                new IdentificationSettings(
-                        portOne.url(), timeLimit, new Secret("secret"), storeId, "channel-1"),
+                portOne.url(),
+                timeLimit,
+                new IdentificationSettings(new Secret("secret"), storeId, "channel-1"),
                 RestClient.builder(),
                 UUID::randomUUID);
     }
