@@ -14,14 +14,14 @@ import reactor.netty.http.websocket.WebsocketOutbound;
 import tools.jackson.databind.json.JsonMapper;
 
 /// order-service's end of the gateways' live feeds.
-public final class FakeFeed {
+final class FakeFeed {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Map<WebsocketOutbound, Set<String>> subscribers = new ConcurrentHashMap<>();
     private final AtomicLong versions = new AtomicLong();
 
-    public Mono<Void> serve(WebsocketInbound in, WebsocketOutbound out) {
+    Mono<Void> serve(WebsocketInbound in, WebsocketOutbound out) {
         Set<String> customers = ConcurrentHashMap.newKeySet();
         subscribers.put(out, customers);
         var heartbeat = Flux.interval(Duration.ofSeconds(5)).subscribe(_ -> send(out, List.of()));
@@ -44,12 +44,12 @@ public final class FakeFeed {
     }
 
     /// Whether a gateway wants the changes of this customer.
-    public boolean has(String customer) {
+    boolean has(String customer) {
         return subscribers.values().stream().anyMatch(customers -> customers.contains(customer));
     }
 
     /// Sends a frame as the newest state of its `id`.
-    public void send(String customer, Map<String, Object> frame) {
+    void send(String customer, Map<String, Object> frame) {
         send(customer, versions.incrementAndGet(), frame);
     }
 

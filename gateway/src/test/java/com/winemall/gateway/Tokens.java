@@ -19,30 +19,30 @@ import java.util.Date;
 import java.util.List;
 
 /// Valid and invalid access tokens, and the document with the public keys.
-public final class Tokens {
+final class Tokens {
 
     private static final Duration LIFETIME = Duration.ofHours(1);
     private static final ECKey OURS = newKey("ours");
 
     private Tokens() {}
 
-    public static String publishedKeys() {
+    static String publishedKeys() {
         return new JWKSet(OURS.toPublicJWK()).toString();
     }
 
-    public static String of(String person) {
+    static String of(String person) {
         return signed(OURS, claims("winemall", person, inAnHour()));
     }
 
-    public static String until(Instant expiry, String person) {
+    static String until(Instant expiry, String person) {
         return signed(OURS, claims("winemall", person, expiry));
     }
 
-    public static String until(Instant expiry, String person, String role) {
+    static String until(Instant expiry, String person, String role) {
         return with(expiry, person, "roles", List.of("CUSTOMER", role));
     }
 
-    public static String ofAnAdult(String person) {
+    static String ofAnAdult(String person) {
         return with(inAnHour(), person, "adult", true);
     }
 
@@ -54,36 +54,36 @@ public final class Tokens {
                         .build());
     }
 
-    public static String expired() {
+    static String expired() {
         return signed(OURS, claims("winemall", "customer", TestClock.now().minusSeconds(60)));
     }
 
-    public static String ofAnotherIssuer() {
+    static String ofAnotherIssuer() {
         return signed(OURS, claims("somewhere", "customer", inAnHour()));
     }
 
-    public static String withoutExpiry() {
+    static String withoutExpiry() {
         return signed(
                 OURS, new JWTClaimsSet.Builder().issuer("winemall").subject("customer").build());
     }
 
     /// Signed with another key under the same key id.
-    public static String foreign() {
+    static String foreign() {
         return signed(newKey("ours"), claims("winemall", "customer", inAnHour()));
     }
 
     /// Signed with an unknown key.
-    public static String ofAnUnknownKey() {
+    static String ofAnUnknownKey() {
         return signed(newKey("theirs"), claims("winemall", "customer", inAnHour()));
     }
 
     /// `alg: none`.
-    public static String unsigned() {
+    static String unsigned() {
         return new PlainJWT(claims("winemall", "customer", inAnHour())).serialize();
     }
 
     /// An HMAC with the public key as the secret.
-    public static String hashed() {
+    static String hashed() {
         try {
             var token =
                     new SignedJWT(

@@ -244,16 +244,15 @@ class WebSocketIT {
     void a_page_that_stops_reading_is_disconnected_and_delays_no_other() {
         var state = new AtomicInteger();
         FakeBackends.ORDERS.script(
-                release,
-                _ ->
-                        Mono.just(
-                                Map.of(
-                                        "state",
-                                        state.incrementAndGet(),
-                                        "padding",
-                                        "x".repeat(4_000_000))));
+                release, _ -> Mono.just(Map.of("state", state.incrementAndGet())));
+        // Only the page that stops gets these frames, because they would overrun a reader on a busy
+        // machine, too.
+        var large = "/api/events/" + UUID.randomUUID();
+        FakeBackends.ORDERS.script(
+                large,
+                _ -> Mono.just(Map.of("padding", UUID.randomUUID() + "x".repeat(4_000_000))));
         double before = closed("SLOW");
-        visitor().watching(release).stopReading();
+        visitor().watching(release, large).stopReading();
         var reader = visitor().watching(release);
 
         await().atMost(OpenPage.TIMEOUT).until(() -> closed("SLOW") == before + 1);
