@@ -1,7 +1,6 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -20,11 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -136,25 +132,10 @@ abstract class BrowserTest {
     /// Invites a member to a role, and returns a login that has it.
     Login giveRole(Login member, String role) {
         merchant.post("/api/staff", Map.of("email", member.email(), "role", role));
-        var link = awaitLink(member.email(), "/staff-invitation");
-        var token = link.substring(link.indexOf("token=") + "token=".length());
+        var token = shop.awaitToken(member.email(), "/staff-invitation");
         member.post("/api/staff/acceptances", Map.of("token", token)).expect(204);
         // Only a token that is issued from now on has the role.
         return shop.shopper(member.email(), member.password()).login();
-    }
-
-    /// Waits for a mail with a link to a page, and returns the newest such link.
-    String awaitLink(String email, String path) {
-        var link = Pattern.compile(Pattern.quote(address + path) + "[^\\s)>]*");
-        return eventually()
-                .until(
-                        () ->
-                                shop.mailbox().to(email).stream()
-                                        .flatMap(mail -> link.matcher(mail.text()).results())
-                                        .map(MatchResult::group)
-                                        .findFirst(),
-                        Optional::isPresent)
-                .orElseThrow();
     }
 
     /// Goes from a wine's page to the checkout.

@@ -25,8 +25,7 @@ class ConfirmEmailIT extends ShoppingTest {
         button("Send the link again").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
         eventually().until(() -> shop.mailbox().to(member.email()).size() == 2);
-        var token = awaitLink(member.email(), "/confirm").split("token=")[1];
-        shop.gateway().post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
+        shop.confirmAddress(member.email());
         button("Get this coupon").click();
 
         assertThat(button("Give back")).isVisible();
@@ -39,12 +38,12 @@ class ConfirmEmailIT extends ShoppingTest {
         var member = signUp(shop);
         var next = page.getByRole(AriaRole.MAIN).getByRole(AriaRole.LINK);
 
-        page.navigate(awaitLink(visitor.email(), "/confirm"));
+        page.navigate(shop.awaitLink(visitor.email(), "/confirm"));
         button("Confirm").click();
         assertThat(next).hasAttribute("href", "/login");
 
         logIn(member);
-        page.navigate(awaitLink(member.email(), "/confirm"));
+        page.navigate(shop.awaitLink(member.email(), "/confirm"));
         button("Confirm").click();
         assertThat(next).hasAttribute("href", "/");
     }

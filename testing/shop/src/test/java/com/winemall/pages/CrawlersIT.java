@@ -1,6 +1,7 @@
 package com.winemall.pages;
 
 import static com.winemall.pages.ShoppingTest.pageOf;
+import static com.winemall.shop.Merchant.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -251,7 +252,7 @@ class CrawlersIT {
     }
 
     private Wine wineLikeAlmaviva(int bottles, Map<String, ?> special) {
-        return merchant.addWine(bottles, ShoppingTest.with(ALMAVIVA, special));
+        return merchant.addWine(bottles, with(ALMAVIVA, special));
     }
 
     /// Gives a wine a photo, and returns the photo's path.

@@ -70,7 +70,7 @@ class CustomerPagesIT extends ConsoleTest {
 
         assertThat(page.getByText("1 invitation is on its way")).isVisible();
         assertThat(sentChanges().getLast()).contains("/claim-links?includeRefusing=false");
-        assertThat(awaitLink(email, "/claim")).contains("token=");
+        assertThat(shop.awaitLink(email, "/claim")).contains("token=");
         assertThat(merchant.read("/api/users/" + importedId() + "/record").toString())
                 .contains("Checkout", "2025-06-30");
     }
@@ -120,7 +120,7 @@ class CustomerPagesIT extends ConsoleTest {
         announceTo(groups().getFirst().get("id").asString());
         page.context().clearCookies();
 
-        page.navigate(awaitLink(email, "/api/advertising/unsubscribe"));
+        page.navigate(shop.awaitLink(email, "/api/advertising/unsubscribe"));
         button("Unsubscribe").click();
         assertThat(page.getByText("You are unsubscribed.")).isVisible();
 
@@ -128,7 +128,7 @@ class CustomerPagesIT extends ConsoleTest {
         button("Email me the link").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
 
-        page.navigate(awaitLink(email, "/claim?token="));
+        page.navigate(shop.awaitLink(email, "/claim?token="));
         assertThat(page.getByLabel("I agree to receive advertising")).not().isChecked();
         page.getByLabel("New password").fill(unique("cellar door"));
         button("Save and sign in").click();

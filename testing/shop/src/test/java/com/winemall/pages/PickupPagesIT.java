@@ -114,7 +114,7 @@ class PickupPagesIT extends ShoppingTest {
         merchant.changeSettings("delivery", delivery -> delivery.put("cost", 5_000));
         var order = unpaidOrder(logIn());
         page.clock().install();
-        open(order);
+        openAndConnect(pageOf(order));
         var pay = button("Pay 455,000 won");
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
         page.getByLabel("old enough to buy alcohol").check();

@@ -274,8 +274,7 @@ class PicturesIT extends ConsoleTest {
     private void signUp(String name, String email) {
         var account = Map.of("email", email, "name", name, "password", UUID.randomUUID());
         shop.gateway().post("/api/users", null, account).expect(201);
-        var token = awaitLink(email, "/confirm").split("token=", 2)[1];
-        shop.gateway().post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
+        shop.confirmAddress(email);
     }
 
     private void openOnPhone(String path) {

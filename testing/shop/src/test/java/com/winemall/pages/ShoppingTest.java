@@ -1,5 +1,6 @@
 package com.winemall.pages;
 
+import static com.winemall.shop.Merchant.with;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -123,6 +123,9 @@ abstract class ShoppingTest extends BrowserTest {
 
     /// Lets the same time pass for the shop and for the open page, whose timers then run. The test
     /// has to call `page.clock().install()` before it opens the page.
+    ///
+    /// The page takes the shop's time from each answer, so an answer between the two steps would
+    /// let the time pass twice. [#openAndConnect] waits for the last answer to a page that opens.
     void advanceClocks(Duration by) {
         shop.advanceClock(by);
         page.clock().fastForward(by.toMillis());
@@ -203,12 +206,6 @@ abstract class ShoppingTest extends BrowserTest {
         return JsonMapper.shared().valueToTree(value);
     }
 
-    static Map<String, ?> with(Map<String, ?> usual, Map<String, ?> more) {
-        Map<String, Object> all = new HashMap<>(usual);
-        all.putAll(more);
-        return all;
-    }
-
     /// Sends an intercepted request to the shop, and returns the answer without giving it to the
     /// page.
     static APIResponse forward(Route route) {
@@ -230,10 +227,10 @@ abstract class ShoppingTest extends BrowserTest {
 
     /// Opens a page, and returns when the gateway has confirmed its WebSocket.
     void openAndConnect(String path) {
-        var frames = new AtomicInteger();
-        page.onWebSocket(socket -> socket.onFrameReceived(_ -> frames.incrementAndGet()));
+        List<String> frames = new ArrayList<>();
+        page.onWebSocket(socket -> socket.onFrameReceived(frame -> frames.add(frame.text())));
         open(path);
-        page.waitForCondition(() -> frames.get() > 0);
+        page.waitForCondition(() -> frames.stream().anyMatch(it -> it.contains("\"watching\"")));
     }
 
     /// Returns a list that gets each entry to a sale that the pages send from now on, as JSON. They

@@ -219,7 +219,8 @@ public final class Merchant {
         return post(path, with(usual, more)).get("id").asString();
     }
 
-    private static Map<String, Object> with(Map<String, ?> usual, Map<String, ?> more) {
+    /// Returns the usual fields of a request, with further ones added or put in their place.
+    public static Map<String, Object> with(Map<String, ?> usual, Map<String, ?> more) {
         Map<String, Object> all = new HashMap<>(usual);
         all.putAll(more);
         return all;

@@ -3,6 +3,7 @@ package com.winemall.shop;
 import com.winemall.allinone.Services;
 import com.winemall.embedded.FreePorts;
 import com.winemall.simulators.SimulatorsApplication;
+import com.winemall.starter.calls.ShopService;
 import com.winemall.test.Backends;
 import com.winemall.test.RunningClock;
 import com.winemall.test.TestClock;
@@ -28,14 +29,6 @@ import org.springframework.util.FileSystemUtils;
 /// the local mall. They use free ports, the [Backends] and the [RunningClock].
 final class Programs implements AutoCloseable {
 
-    private static final List<String> SERVICES =
-            List.of(
-                    "user-service",
-                    "product-service",
-                    "order-service",
-                    "coupon-service",
-                    "order-orchestrator",
-                    "notification-service");
     private static final List<String> SIMULATORS =
             List.of("mailbox", "factory", "payments", "beacon");
 
@@ -130,7 +123,7 @@ final class Programs implements AutoCloseable {
         // Browser tests serve stand-ins for the scripts of these providers.
         arguments.add(
                 "gateway:winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com");
-        for (var service : SERVICES) {
+        for (var service : Stream.of(ShopService.values()).map(ShopService::id).toList()) {
             arguments.add("winemall.services." + service + ".address=" + address(service));
             arguments.add(service + ":server.port=" + port(service));
             arguments.add(service + ":spring.datasource.url=" + Backends.get().freshDatabase());

@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 
 /// The real shop, as `./mall up --fresh` leaves it: the seven services with the sample wines and
@@ -121,6 +124,31 @@ public final class Shop implements AutoCloseable {
     /// @param kinds names of notification-service's `MailKind`
     public void awaitMails(String address, String... kinds) {
         eventually().untilAsserted(() -> assertThat(mailsTo(address)).contains(kinds));
+    }
+
+    /// Waits for a mail with a link to a page, and returns the newest such link.
+    public String awaitLink(String email, String path) {
+        var link = Pattern.compile(Pattern.quote(url() + path) + "[^\\s)>]*");
+        return eventually()
+                .until(
+                        () ->
+                                mailbox().to(email).stream()
+                                        .flatMap(mail -> link.matcher(mail.text()).results())
+                                        .map(MatchResult::group)
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    /// Like [#awaitLink], but returns only the link's token.
+    public String awaitToken(String email, String path) {
+        return awaitLink(email, path).split("token=", 2)[1];
+    }
+
+    /// Confirms an address with the newest link that was sent to it.
+    public void confirmAddress(String email) {
+        var token = awaitToken(email, "/confirm");
+        gateway.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
     }
 
     /// Returns the kinds of the mails that were sent to an address.

@@ -1,6 +1,5 @@
 package com.winemall.shop.journeys;
 
-import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,9 +103,5 @@ class AfterPayingIT extends Journey {
         order.customer().awaitMails("ORDER_SHIPPED");
         merchant.post(order.path() + "/delivery", Map.of());
         return order.awaitStatus("DELIVERED");
-    }
-
-    private void awaitRefund(long amount) {
-        eventually().untilAsserted(() -> assertThat(refunded()).isEqualTo(amount));
     }
 }

@@ -1,5 +1,8 @@
 package com.winemall.shop.journeys;
 
+import static com.winemall.shop.Shop.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.winemall.local.client.Ledger;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.shop.Merchant;
@@ -32,6 +35,11 @@ abstract class Journey {
     /// The money that the payment provider has taken from cards during this journey, in won.
     long charged() {
         return shop.ledger().captured() - before.captured();
+    }
+
+    /// Waits until the payment provider has given back this much during this journey, in won.
+    void awaitRefund(long amount) {
+        eventually().untilAsserted(() -> assertThat(refunded()).isEqualTo(amount));
     }
 
     /// The money that the payment provider has given back during this journey, in won.

@@ -9,7 +9,6 @@ import com.winemall.shop.Order;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class OrderingIT extends Journey {
 
     private static final Duration TIME_TO_PAY = Duration.ofMinutes(5);
-    private static final Pattern CONFIRMATION_LINK = Pattern.compile("/confirm\\?token=([\\w.-]+)");
 
     @Test
     void a_new_customer_signs_up_confirms_the_address_and_buys_a_wine() {
@@ -30,11 +28,7 @@ class OrderingIT extends Journey {
 
         shop.gateway().post("/api/users", null, account).expect(201);
         shop.awaitMails(email, "EMAIL_CONFIRMATION");
-        var link = CONFIRMATION_LINK.matcher(shop.mailbox().to(email).getFirst().text());
-        assertThat(link.find()).isTrue();
-        shop.gateway()
-                .post("/api/users/confirmations", null, Map.of("token", link.group(1)))
-                .expect(204);
+        shop.confirmAddress(email);
         var jane = shop.shopper(email, password);
         jane.buy(wine, 2);
 

@@ -82,7 +82,7 @@ class SalesIT extends Journey {
         merchant.post(release.path() + "/cancellation", Map.of("message", "The wine is corked."));
 
         order.awaitStatus("CANCELLED");
-        eventually().untilAsserted(() -> assertThat(refunded()).isEqualTo(PRICE));
+        awaitRefund(PRICE);
         merchant.awaitStock(wine, available(6));
         eventually()
                 .untilAsserted(() ->
