@@ -3033,6 +3033,30 @@ paths:
       summary: Open a sale event now
       tags:
       - Event
+  /api/events/{id}/outcomes:
+    get:
+      operationId: eventReportOutcomes
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Download what became of each bottle of a ballot
+      tags:
+      - EventReport
   /api/events/{id}/pause:
     post:
       operationId: eventPause

@@ -278,6 +278,9 @@ export interface paths {
     "/api/events/{id}/open": {
         post: operations["eventOpen"];
     };
+    "/api/events/{id}/outcomes": {
+        get: operations["eventReportOutcomes"];
+    };
     "/api/events/{id}/pause": {
         post: operations["eventPause"];
     };
@@ -5558,6 +5561,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["EventView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eventReportOutcomes: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
                 };
             };
             default: components["responses"]["Problem"];

@@ -32,6 +32,7 @@ class AuthenticationIT {
                 "/api/events/1",
                 "/api/events/1/statistics",
                 "/api/events/1/admissions",
+                "/api/events/1/outcomes",
                 "/api/events/receipt-keys",
                 "/api/coupon-campaigns",
                 "/api/coupon-campaigns/1",

@@ -157,6 +157,7 @@ public class OrderApplication {
                                     "/api/events/*/statistics",
                                     "/api/events/*/lots",
                                     "/api/events/*/admissions",
+                                    "/api/events/*/outcomes",
                                     "/api/fulfilment"))
                     .permitAll();
         };

@@ -23,8 +23,8 @@ class TableOwnersTest {
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");
     private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
 
-    /// The view `sale_order` is what orders offer to sales. The tables of `libs/first-come` belong
-    /// to sales.
+    /// The views `sale_order` and `won_order` are what orders offer to sales. The tables of
+    /// `libs/first-come` belong to sales.
     private static final Map<String, List<String>> TABLES =
             Map.of(
                     "orders",
@@ -54,6 +54,8 @@ class TableOwnersTest {
                             "ballot_entry",
                             "ballot_lot",
                             "ballot_file",
+                            "won_order",
+                            "won_order_change",
                             "sale_entry",
                             "order_review",
                             "pool",

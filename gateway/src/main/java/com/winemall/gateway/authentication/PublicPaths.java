@@ -22,6 +22,7 @@ public final class PublicPaths {
                     "/api/events/*/statistics",
                     "/api/events/*/lots",
                     "/api/events/*/admissions",
+                    "/api/events/*/outcomes",
                     "/api/coupon-campaigns",
                     "/api/coupon-campaigns/*",
                     "/api/coupon-campaigns/*/statistics",

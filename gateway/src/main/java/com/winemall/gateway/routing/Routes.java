@@ -80,7 +80,7 @@ class Routes {
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**", EVENT + "/related-entries");
         add(NOTIFICATION_SERVICE, ORDINARY, EVENT + "/reminder", "/api/release-reminders");
         add(NOTIFICATION_SERVICE, OPERATIONS, "/api/announcements/**", "/api/webhooks/**");
-        add(ORDER_SERVICE, LOGS, EVENT + "/lots", EVENT + "/admissions");
+        add(ORDER_SERVICE, LOGS, EVENT + "/lots", EVENT + "/admissions", EVENT + "/outcomes");
         add(ORDER_SERVICE, ORDINARY, "/api/events/**", "/api/allocations/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/opening/mail");
         add(USER_SERVICE, OPERATIONS, "/api/opening/identification");

@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// Stored ballots, each under the id of its offer.
 public interface Ballots {
 
+    /// A download has this many lines in memory at a time, which are about 50 kB.
+    int LINES_PER_READ = 250;
+
     BallotRecords recordsOf(SaleId offer);
 
-    /// Locks the offer of a ballot whose next step is due, unless another transaction has it.
+    /// Locks the offer of a ballot whose next step is due or whose outcomes are behind, unless
+    /// another transaction has it.
     Optional<SaleId> lockDue(Instant now);
 
     /// Keeps the offer from being locked. Other entries can change at the same time.
@@ -48,10 +52,12 @@ public interface Ballots {
 
     long countWinners(SaleId offer);
 
-    /// Returns some lines of a file, or empty after its last part.
+    /// Returns parts of a file, and no bytes after its last one. A part of the outcomes is one
+    /// line, and a part of the other files has up to [#LINES_PER_READ] lines.
     ///
-    /// @param number from 1
-    Optional<byte[]> part(SaleId offer, BallotFile.Kind file, int number);
+    /// @param first from 1
+    /// @param last inclusive
+    byte[] parts(SaleId offer, BallotFile.Kind file, int first, int last);
 
     /// @param quantity the units with which the order was placed
     record Winner(

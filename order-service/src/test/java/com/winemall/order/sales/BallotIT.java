@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -22,6 +23,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A ballot from its first entry to the next lot, in the real tables.
 @OrderServiceTest
@@ -157,6 +160,67 @@ class BallotIT {
         var broken = shop.brokenChecks();
         jdbc.sql(forgery).param(loser.id().value()).update();
         assertThat(broken).anyMatch(it -> it.contains("BALLOT_WITHIN_LIMITS"));
+    }
+
+    @Test
+    void the_outcomes_follow_the_orders_also_after_the_end_and_the_audit_compares_them() {
+        var ballot = merchant.opened(plan().ballot(false).quantity(3).perCustomer(3));
+        var path = "/api/events/" + ballot;
+        shop.customer.post(path + "/entries", "{\"quantity\":3}").expect(202);
+        shop.visitor.get(path + "/outcomes").assertProblem(409, "WRONG_STATUS");
+        merchant.reach(ballot, "drawAt");
+        merchant.awaitStage(ballot, "DRAWN");
+        var order =
+                shop.saga
+                        .await(1, OrderEvent.OrderPlaced.class, it -> ballot.equals(it.saleId()))
+                        .getFirst()
+                        .orderId();
+        shop.saga.accept(
+                order,
+                new PricedLine(merchant.wine, LocalizedText.of("Rare"), 9_000, 3),
+                Shop.WINDOW);
+        var first = shop.visitor.get(path + "/outcomes").expect(200);
+        var result = shop.visitor.get(path + "/admissions").content().lines().toList();
+        assertThat(first.content()).hasLineCount(1).contains(Lottery.hash(result.getLast()));
+        assertThat(first.header("Cache-Control")).contains("no-cache");
+        var known = shop.visitor.with("If-None-Match", first.header("ETag"));
+        known.get(path + "/outcomes").expect(304);
+        shop.admin.awaitStatus(order, "NOTPAYED");
+        shop.admin.post(order, "cancellation", Shop.linesOf(new OrderLine(merchant.wine, 1)));
+        shop.saga.settleStock(shop.saga.await(order, OrderEvent.OrderReduced.class));
+        shop.pay(order);
+        merchant.command(ballot, "close").expect(200);
+        var step = jdbc.sql("select step from ballot where offer_id = ?").param(ballot.value());
+        awaitAsTimePasses().until(() -> step.query(String.class).single(), "DONE"::equals);
+
+        shop.admin.post(order, "cancellation").expect(202);
+        shop.saga.cancel(order, CancelReason.OPERATOR);
+
+        var outcomes =
+                await().until(
+                                () -> shop.visitor.get(path + "/outcomes").content(),
+                                it -> it.contains("\"units\":2,\"by"));
+        assertThat(outcomes).startsWith(first.content());
+        assertThat(outcomes.lines().map(JsonMapper.shared()::readTree))
+                .map(it ->
+                        it.path("event").asString() + it.path("units") + it.path("by").asString(""))
+                .containsExactly(
+                        "ORDERED3",
+                        "CANCELLED1STAFF",
+                        "PAID2",
+                        "CLOSED0",
+                        "SHELVED1",
+                        "CANCELLED2STAFF",
+                        "SHELVED2");
+        known.get(path + "/outcomes").expect(200);
+        TestClock.RUNNING.advance(Duration.ofMinutes(2));
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains("BALLOT_OUTCOMES"));
+        var forgery =
+                "update ballot_file set file = ? where offer_id = ? and file = ? and part = 2";
+        jdbc.sql(forgery).params("HIDDEN", ballot.value(), "OUTCOMES").update();
+        var broken = shop.brokenChecks();
+        jdbc.sql(forgery).params("OUTCOMES", ballot.value(), "HIDDEN").update();
+        assertThat(broken).anyMatch(it -> it.contains("BALLOT_OUTCOMES_MATCH_ORDERS"));
     }
 
     @Test

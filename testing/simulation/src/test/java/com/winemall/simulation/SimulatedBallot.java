@@ -8,15 +8,21 @@ import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotFile;
 import com.winemall.order.sales.core.BallotLot;
 import com.winemall.order.sales.core.BallotRecords;
+import com.winemall.order.sales.core.LotOutcome;
+import com.winemall.order.sales.core.OutcomeFile;
+import com.winemall.order.sales.core.WonOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,13 +34,18 @@ final class SimulatedBallot implements BallotRecords {
     final Set<CustomerId> former = new HashSet<>();
     final List<String> list = new ArrayList<>();
     final List<String> result = new ArrayList<>();
+    final List<String> outcomes = new ArrayList<>();
 
-    private final ToIntFunction<BallotLot> unitsInOrder;
+    /// As the table `won_order_change`.
+    boolean hasOrderChanges;
+
+    private final Map<String, LotOutcome> lotOutcomes = new HashMap<>();
+    private final Function<BallotLot, WonOrder> orderOf;
+    private OutcomeFile outcomeFile;
     private Ballot progress = Ballot.NEW;
 
-    /// @param unitsInOrder the units that the order of a lot still has
-    SimulatedBallot(ToIntFunction<BallotLot> unitsInOrder) {
-        this.unitsInOrder = unitsInOrder;
+    SimulatedBallot(Function<BallotLot, WonOrder> orderOf) {
+        this.orderOf = orderOf;
     }
 
     @Override
@@ -80,7 +91,11 @@ final class SimulatedBallot implements BallotRecords {
 
     @Override
     public void append(BallotFile.Kind file, List<String> lines) {
-        (file == BallotFile.Kind.LIST ? list : result).addAll(lines);
+        switch (file) {
+            case LIST -> list.addAll(lines);
+            case RESULT -> result.addAll(lines);
+            case OUTCOMES -> outcomes.addAll(lines);
+        }
     }
 
     @Override
@@ -130,8 +145,47 @@ final class SimulatedBallot implements BallotRecords {
     @Override
     public Claims claimsOn(SaleId item) {
         return new Claims(
-                of(item).filter(it -> it.orderId() != null).mapToInt(unitsInOrder).sum(),
+                of(item).filter(it -> it.orderId() != null)
+                        .map(orderOf)
+                        .mapToInt(WonOrder::unitsKept)
+                        .sum(),
                 of(item).filter(SimulatedBallot::awaitsOrder).mapToInt(BallotLot::granted).sum());
+    }
+
+    @Override
+    public void store(OutcomeFile next) {
+        outcomeFile = next;
+    }
+
+    @Override
+    public Optional<OutcomeFile> outcomes() {
+        return Optional.ofNullable(outcomeFile);
+    }
+
+    @Override
+    public List<FollowedLot> followedLots() {
+        return lots.values().stream()
+                .filter(it ->
+                        it.won() > 0
+                                || it.granted() > 0
+                                || it.passed()
+                                || lotOutcomes.containsKey(it.score()))
+                .map(it ->
+                        new FollowedLot(
+                                it,
+                                lotOutcomes.getOrDefault(it.score(), LotOutcome.asDrawn(it)),
+                                it.orderId() == null ? null : orderOf.apply(it)))
+                .toList();
+    }
+
+    @Override
+    public void storeOutcomes(List<FollowedLot> changed) {
+        changed.forEach(it -> lotOutcomes.put(it.lot().score(), it.outcome()));
+    }
+
+    @Override
+    public void forgetOrderChanges() {
+        hasOrderChanges = false;
     }
 
     Stream<BallotLot> of(SaleId item) {

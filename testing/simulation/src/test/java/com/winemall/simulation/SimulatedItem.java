@@ -18,6 +18,7 @@ import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Share;
 import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.core.WonOrder;
 import com.winemall.simulation.SimulatedService.Following;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -193,9 +194,20 @@ final class SimulatedItem implements SaleRecords {
                 .map(BallotEntry::customerId);
     }
 
-    int unitsInOrder(OrderId id) {
+    /// As the view `won_order`.
+    WonOrder wonOrder(OrderId id) {
         var order = orders.get(id);
-        return state(order) == Draw.State.ENDED ? 0 : unitsOf(order);
+        var basis = order.basis().lines().isEmpty() ? null : order.basis().lineOf(wine());
+        return new WonOrder(
+                order.status(),
+                order.reason(),
+                order.placedAt(),
+                order.updatedAt(),
+                lineOf(order).quantity(),
+                lineOf(order).writtenOff(),
+                basis == null ? 0 : basis.shopsFault(),
+                basis == null ? 0 : basis.givenUp(),
+                state(order) == Draw.State.ENDED ? 0 : unitsOf(order));
     }
 
     /// Returns the units that the sale counts for an order.

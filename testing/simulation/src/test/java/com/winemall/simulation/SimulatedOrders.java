@@ -81,6 +81,7 @@ final class SimulatedOrders implements SimulatedService {
 
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
     private Consumer<OrderEvent> mailer = _ -> {};
+    private Consumer<Order> trigger = _ -> {};
     private SimulatedService orchestrator;
     private SimulatedService stock;
     private int ids;
@@ -110,6 +111,11 @@ final class SimulatedOrders implements SimulatedService {
 
     void mailsWith(Consumer<OrderEvent> notificationService) {
         mailer = notificationService;
+    }
+
+    /// @param onUpdate sees each order that is stored again
+    void triggers(Consumer<Order> onUpdate) {
+        trigger = trigger.andThen(onUpdate);
     }
 
     ClosedDays closedDays() {
@@ -357,6 +363,7 @@ final class SimulatedOrders implements SimulatedService {
         batch.placedOrders().forEach(order -> linesOrdered.put(order.id(), order.lines()));
         batch.placedOrders().forEach(this::store);
         batch.changedOrders().forEach(this::store);
+        batch.changedOrders().forEach(trigger);
         for (var payment : batch.changedPayments()) {
             payments.put(payment.orderId(), payment);
             leases.remove(payment.orderId());

@@ -42,7 +42,7 @@ final class SimulatedSale implements SimulatedService {
     private static final int BALLOT_STEPS_PER_TICK = 3;
 
     final SimulatedBallot ballot =
-            new SimulatedBallot(lot -> item(lot.itemId()).unitsInOrder(lot.orderId()));
+            new SimulatedBallot(lot -> item(lot.itemId()).wonOrder(lot.orderId()));
     final SimulatedPool pool;
 
     private final Network network;
@@ -67,6 +67,10 @@ final class SimulatedSale implements SimulatedService {
                 planned.items().stream().map(it -> new SimulatedItem(orders, it, ballot)).toList();
         this.observer = observer;
         this.pool = new SimulatedPool(orders, this);
+        if (current().isBallot()) {
+            orders.triggers(
+                    order -> ballot.hasOrderChanges |= current().id().equals(order.saleId()));
+        }
     }
 
     @Override
@@ -101,12 +105,13 @@ final class SimulatedSale implements SimulatedService {
     }
 
     boolean isBallotDue() {
-        return isBallotRunning()
-                && !orders.now()
-                        .isBefore(
-                                Objects.requireNonNullElse(
-                                        ballot.progress().dueAt(),
-                                        BallotTerms.of(offer()).listClosesAt()));
+        return ballot.hasOrderChanges
+                || isBallotRunning()
+                        && !orders.now()
+                                .isBefore(
+                                        Objects.requireNonNullElse(
+                                                ballot.progress().dueAt(),
+                                                BallotTerms.of(offer()).listClosesAt()));
     }
 
     /// As `BallotTimer`.

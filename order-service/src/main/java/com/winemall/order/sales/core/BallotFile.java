@@ -20,9 +20,16 @@ public final class BallotFile {
     private String previous;
 
     BallotFile(SaleId offer, Ballot.Cursor cursor) {
+        this(
+                offer,
+                cursor.lines(),
+                cursor.lines() == 0 ? Lottery.hash(offer.toString()) : cursor.previous());
+    }
+
+    BallotFile(SaleId offer, int linesBefore, String previous) {
         this.offer = offer;
-        linesBefore = cursor.lines();
-        previous = linesBefore == 0 ? Lottery.hash(offer.toString()) : cursor.previous();
+        this.linesBefore = linesBefore;
+        this.previous = previous;
     }
 
     void addEntry(BallotEntry entry) {
@@ -64,11 +71,24 @@ public final class BallotFile {
     }
 
     void addWin(ProductId wine, BallotLot lot) {
+        add(text("productId", wine) + fieldsOf(lot) + value("units", lot.won()));
+    }
+
+    /// @param lot null if the line is about the wine as a whole
+    void addOutcome(Instant at, ProductId wine, @Nullable BallotLot lot, Outcome outcome) {
         add(
-                text("productId", wine)
-                        + value("place", lot.place())
-                        + text("person", Lottery.pseudonym(offer.value(), lot.customerId().value()))
-                        + value("units", lot.won()));
+                text("at", at)
+                        + text("event", outcome.event())
+                        + text("productId", wine)
+                        + (lot == null ? "" : fieldsOf(lot))
+                        + value("units", outcome.units())
+                        + text("by", outcome.by())
+                        + text("reason", outcome.reason()));
+    }
+
+    private String fieldsOf(BallotLot lot) {
+        return value("place", lot.place())
+                + text("person", Lottery.pseudonym(offer.value(), lot.customerId().value()));
     }
 
     void endResult(String listHash, Lottery lottery, Beacon.@Nullable Value round) {
@@ -111,8 +131,8 @@ public final class BallotFile {
         return "{" + fields.substring(1) + "}";
     }
 
-    private static String text(String name, Object value) {
-        return value(name, "\"" + value + "\"");
+    private static String text(String name, @Nullable Object value) {
+        return value == null ? "" : value(name, "\"" + value + "\"");
     }
 
     private static String value(String name, @Nullable Object json) {
@@ -121,6 +141,7 @@ public final class BallotFile {
 
     public enum Kind {
         LIST,
-        RESULT
+        RESULT,
+        OUTCOMES
     }
 }

@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.OrderOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,8 +21,14 @@ final class BallotOrders {
     private final BallotRecords records;
     private final int pageSize;
     private final List<Integer> unwanted;
+    private final Optional<BallotOutcomes> outcomes;
 
-    BallotOrders(LockedOffer offer, int pageSize, List<Integer> unwanted) {
+    BallotOrders(
+            LockedOffer offer,
+            int pageSize,
+            List<Integer> unwanted,
+            Optional<BallotOutcomes> outcomes) {
+        this.outcomes = outcomes;
         this.offer = offer;
         this.pageSize = pageSize;
         this.unwanted = new ArrayList<>(unwanted);
@@ -46,8 +53,7 @@ final class BallotOrders {
         boolean hasChanged = false;
         for (int i = 0; i < offer.items().size(); i++) {
             var item = offer.items().get(i);
-            var claims = records.claimsOn(item.id);
-            int free = Math.max(0, unitsOf(item) - claims.ordered()) - claims.awaitingOrders();
+            int free = freeUnits(item);
             if (free < 0) {
                 takeBack(item, -free);
                 unwanted.set(i, 0);
@@ -63,6 +69,20 @@ final class BallotOrders {
         return hasChanged || placeOrders();
     }
 
+    /// Returns a negative number for the units that lots without orders have to give back. A unit
+    /// is free only when the published outcomes say so.
+    private int freeUnits(LockedSale item) {
+        var claims = records.claimsOn(item.id);
+        int unclaimed = unitsOf(item) - claims.ordered() - claims.awaitingOrders();
+        int published = outcomes.map(it -> it.freeUnits(item)).orElse(unclaimed);
+        return Math.max(-claims.awaitingOrders(), Math.min(unclaimed, published));
+    }
+
+    private void store(List<BallotLot> decided) {
+        records.storeLots(decided);
+        outcomes.ifPresent(it -> it.decided(decided));
+    }
+
     /// The last places lose the units that the shop has lost since the list closed.
     private void takeBack(LockedSale item, int units) {
         int lacking = units;
@@ -74,7 +94,7 @@ final class BallotOrders {
                 lowered.add(lot.granting(kept));
             }
         }
-        records.storeLots(lowered);
+        store(lowered);
     }
 
     private boolean grant(LockedSale item, int units) {
@@ -91,7 +111,7 @@ final class BallotOrders {
                 free -= decided.getLast().granted();
             }
         }
-        records.storeLots(decided);
+        store(decided);
         return !decided.isEmpty();
     }
 
@@ -120,7 +140,7 @@ final class BallotOrders {
                         lots.forEach(it -> decided.add(it.ordered(orderId)));
                     }
                 });
-        records.storeLots(decided);
+        store(decided);
         return !winners.isEmpty();
     }
 

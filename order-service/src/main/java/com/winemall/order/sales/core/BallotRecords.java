@@ -6,7 +6,9 @@ import com.winemall.firstcome.pool.Lottery;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The tables of one ballot. Its entries do not fit into memory, so the rules read and write them
 /// in pages, in the transaction that has locked the offer.
@@ -23,6 +25,11 @@ public interface BallotRecords {
     Ballot progress();
 
     void store(Ballot progress);
+
+    void store(OutcomeFile outcomes);
+
+    /// Returns empty until the list has closed, and if version 1.0.0 has closed it.
+    Optional<OutcomeFile> outcomes();
 
     /// Returns entries that are not withdrawn, in the order of their persons.
     List<BallotEntry> entries(String afterPerson, int max);
@@ -54,6 +61,17 @@ public interface BallotRecords {
     List<CustomerId> winnersWithoutOrder(int max);
 
     Claims claimsOn(SaleId item);
+
+    /// Returns the lots that have or had units, or were passed over, in the order of their places.
+    List<FollowedLot> followedLots();
+
+    /// Stores only the outcomes of these lots.
+    void storeOutcomes(List<FollowedLot> lots);
+
+    /// Ends the state in which changed orders make the ballot due.
+    void forgetOrderChanges();
+
+    record FollowedLot(BallotLot lot, LotOutcome outcome, @Nullable WonOrder order) {}
 
     /// @param ordered units that orders may still have, or have written off
     /// @param awaitingOrders units that are granted, and not ordered yet

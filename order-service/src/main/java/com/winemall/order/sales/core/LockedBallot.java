@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes a ballot from the closing of its list to its end (ADR 92). Each transaction handles one
-/// page and stores where it has stopped, so that any instance can go on after a crash.
+/// page and stores where it has stopped, so that any instance can go on after a crash. It also
+/// brings the published outcomes up to date, whether or not a step is due.
 public final class LockedBallot {
 
     private static final Cursor START = Ballot.NEW.cursor();
@@ -31,6 +33,7 @@ public final class LockedBallot {
     private final BallotTerms terms;
     private final PageSizes sizes;
     private final BallotOrders orders;
+    private final Optional<BallotOutcomes> outcomes;
 
     private Step step;
     private @Nullable Instant dueAt;
@@ -52,7 +55,8 @@ public final class LockedBallot {
         list = stored.list();
         beacon = stored.beacon();
         resultHash = stored.resultHash();
-        orders = new BallotOrders(offer, sizes.orders(), stored.unwanted());
+        outcomes = BallotOutcomes.caughtUp(offer, resultHash);
+        orders = new BallotOrders(offer, sizes.orders(), stored.unwanted(), outcomes);
     }
 
     /// Stores the verified round. Only a published list can get it.
@@ -110,6 +114,7 @@ public final class LockedBallot {
             var quantities = offer.items().stream().map(BallotOrders::unitsOf).toList();
             file.endList(offer.current(), quantities, records.lottery(), first.now);
             list = new Ballot.ClosedList(file.lastHash(), first.now, cursor.lines(), quantities);
+            records.store(OutcomeFile.emptyFor(offer));
             begin(Step.LISTED);
             dueAt = terms.drawAt();
         } else {
@@ -290,6 +295,7 @@ public final class LockedBallot {
     private Ballot store() {
         var progress = new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unwanted());
         records.store(progress);
+        outcomes.ifPresent(BallotOutcomes::store);
         return progress;
     }
 

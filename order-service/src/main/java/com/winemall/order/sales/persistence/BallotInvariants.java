@@ -52,6 +52,45 @@ class BallotInvariants {
                 """);
     }
 
+    /// It reads the published lines themselves, as a verifier does. An order whose units are on
+    /// their way back is not published yet, and other rules find it if they never arrive.
+    @Bean
+    Invariant outcomesTellWhatTheOrdersHave() {
+        return new Invariant(
+                AuditRule.BALLOT_OUTCOMES_MATCH_ORDERS,
+                """
+                with checked as (
+                    select offer_id from ballot
+                    where outcomes is not null and (:all or offer_id = any(:ids::uuid[]))),
+                published as (
+                    select offer_id, (line ->> 'productId')::uuid as product_id,
+                           (line ->> 'place')::integer as place,
+                           sum((line ->> 'units')::integer
+                               * case when line ->> 'event' = 'PASSED_ON' then 1
+                                      when line ->> 'event' in ('ORDERED', 'PAID') then 0
+                                      else -1 end) as moved,
+                           bool_or(line ->> 'event' = 'ORDERED') as is_ordered,
+                           bool_or(line ->> 'event' = 'PAID') as is_paid
+                    from (select offer_id, lines::jsonb as line
+                          from ballot_file join checked using (offer_id)
+                          where file = 'OUTCOMES' offset 0) as parsed
+                    group by 1, 2, 3)
+                select lot.offer_id,
+                       ordered.id || ' is ' || ordered.status || ' with ' || held || ' of '
+                           || lot.sale_id || ', but the outcomes of place ' || lot.place || ' say otherwise'
+                from checked join ballot_lot lot using (offer_id)
+                join sale on sale.id = lot.sale_id
+                join won_order ordered on ordered.id = lot.order_id and ordered.sale_id = lot.sale_id
+                left join published on (published.offer_id, published.product_id, published.place)
+                                     = (lot.offer_id, sale.product_id, lot.place)
+                where granted > 0 and ordered.updated_at < :now - :grace::interval
+                  and %s = held + ordered.written_off
+                  and (is_ordered is not true or won + moved <> held
+                       or held > 0 and published.is_paid <> ordered.is_paid)
+                """
+                        .formatted(JdbcBallotRecords.UNITS_ORDERED));
+    }
+
     @Bean
     Invariant noBallotIsForgotten() {
         return new Invariant(

@@ -1,24 +1,32 @@
 package com.winemall.order.sales.persistence;
 
+import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.core.Ballot;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotFile;
 import com.winemall.order.sales.core.BallotLot;
 import com.winemall.order.sales.core.BallotRecords;
+import com.winemall.order.sales.core.LotOutcome;
+import com.winemall.order.sales.core.OutcomeFile;
+import com.winemall.order.sales.core.WonOrder;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Gatherers;
@@ -42,9 +50,6 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
             (select case when has_units then coalesce(units_kept, lot.granted) else written_off end
              from sale_order where sale_order.id = lot.order_id and sale_order.sale_id = lot.sale_id)
             """;
-
-    /// A download has one part in memory at a time, which is about 50 kB.
-    private static final int LINES_PER_PART = 250;
 
     @Override
     public void create() {
@@ -91,6 +96,20 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     }
 
     @Override
+    public void store(OutcomeFile outcomes) {
+        sql("update ballot set outcomes = :outcomes::jsonb where offer_id = :offer")
+                .param("outcomes", JSON.writeValueAsString(outcomes))
+                .update();
+    }
+
+    @Override
+    public Optional<OutcomeFile> outcomes() {
+        return sql("select outcomes from ballot where offer_id = :offer and outcomes is not null")
+                .query((row, _) -> JSON.readValue(row.getString("outcomes"), OutcomeFile.class))
+                .optional();
+    }
+
+    @Override
     public List<BallotEntry> entries(String afterPerson, int max) {
         return alongIndex(
                 sql(ENTRIES
@@ -119,16 +138,19 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     @Override
     public void append(BallotFile.Kind file, List<String> lines) {
-        for (var part : lines.stream().gather(Gatherers.windowFixed(LINES_PER_PART)).toList()) {
-            sql("""
-            insert into ballot_file (offer_id, file, part, lines)
-            select :offer, :file, coalesce(max(part), 0) + 1, :lines
-            from ballot_file where offer_id = :offer and file = :file
-            """)
-                    .param("file", file.name())
-                    .param("lines", String.join("\n", part) + "\n")
-                    .update();
-        }
+        int linesPerPart = file == BallotFile.Kind.OUTCOMES ? 1 : Ballots.LINES_PER_READ;
+        var parts = lines.stream().gather(Gatherers.windowFixed(linesPerPart)).toList();
+        sql("""
+        insert into ballot_file (offer_id, file, part, lines)
+        select :offer, :file,
+               number + (select coalesce(max(part), 0) from ballot_file
+                         where offer_id = :offer and file = :file),
+               lines
+        from unnest(:parts::text[]) with ordinality as added (lines, number)
+        """)
+                .param("file", file.name())
+                .param("parts", texts(parts, it -> String.join("\n", it) + "\n"))
+                .update();
     }
 
     @Override
@@ -221,6 +243,43 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
                 .single();
     }
 
+    @Override
+    public List<FollowedLot> followedLots() {
+        return sql("""
+        select lot.sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id,
+               outcome, status, reason, placed_at, updated_at, quantity, written_off, shops_fault,
+               given_up, %s as units_kept
+        from ballot_lot lot
+        left join lateral (select status, reason, placed_at, updated_at, quantity, written_off,
+                                  shops_fault, given_up
+                           from won_order where id = lot.order_id and sale_id = lot.sale_id
+                           limit 1) as ordered on true
+        where offer_id = :offer and (won > 0 or granted > 0 or passed or outcome is not null)
+        order by place
+        """
+                        .formatted(UNITS_ORDERED))
+                .query(JdbcBallotRecords::followedLot)
+                .list();
+    }
+
+    @Override
+    public void storeOutcomes(List<FollowedLot> lots) {
+        sql("""
+        update ballot_lot lot set outcome = changed.outcome::jsonb
+        from unnest(:items::uuid[], :scores::text[], :outcomes::text[]) as changed (sale_id, score, outcome)
+        where lot.sale_id = changed.sale_id and lot.score = changed.score
+        """)
+                .param("items", texts(lots, it -> it.lot().itemId()))
+                .param("scores", texts(lots, it -> it.lot().score()))
+                .param("outcomes", texts(lots, it -> JSON.writeValueAsString(it.outcome())))
+                .update();
+    }
+
+    @Override
+    public void forgetOrderChanges() {
+        sql("delete from won_order_change where offer_id = :offer").update();
+    }
+
     private JdbcClient.StatementSpec lotsOf(SaleId item, String which, int max) {
         return sql(LOTS + "where sale_id = :item and " + which + " limit :max")
                 .param("item", item.value())
@@ -251,6 +310,31 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
                 List.of((Integer[]) row.getArray("units").getArray()),
                 row.getBoolean("accepts_fewer"),
                 row.getString("excluded_by") != null);
+    }
+
+    private static FollowedLot followedLot(ResultSet row, int number) throws SQLException {
+        var lot = lot(row, number);
+        var outcome = row.getString("outcome");
+        return new FollowedLot(
+                lot,
+                outcome == null
+                        ? LotOutcome.asDrawn(lot)
+                        : JSON.readValue(outcome, LotOutcome.class),
+                row.getString("status") == null ? null : wonOrder(row));
+    }
+
+    private static WonOrder wonOrder(ResultSet row) throws SQLException {
+        var reason = row.getString("reason");
+        return new WonOrder(
+                OrderStatus.valueOf(row.getString("status")),
+                reason == null ? null : CancelReason.valueOf(reason),
+                instant(row, "placed_at"),
+                instant(row, "updated_at"),
+                row.getInt("quantity"),
+                row.getInt("written_off"),
+                row.getInt("shops_fault"),
+                row.getInt("given_up"),
+                row.getInt("units_kept"));
     }
 
     static BallotLot lot(ResultSet row, int number) throws SQLException {

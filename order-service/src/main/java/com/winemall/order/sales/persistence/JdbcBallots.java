@@ -46,13 +46,17 @@ class JdbcBallots implements Ballots {
         return new JdbcBallotRecords(offer, jdbc, lotteries, buyers);
     }
 
+    /// Only an instance of version 1.0.0 ends a ballot whose outcomes do not show its end yet.
     @Override
     public Optional<SaleId> lockDue(Instant now) {
         return jdbc.sql(
                         """
                         select sale.id from ballot join sale on sale.id = ballot.offer_id
-                        where step <> 'DONE' and deleted_at is null
-                          and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
+                        where deleted_at is null
+                          and (step <> 'DONE'
+                                   and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
+                               or step = 'DONE' and outcomes @> '{"wines": [{"closed": false}]}'
+                               or exists (select from won_order_change where offer_id = ballot.offer_id))
                         order by ballot.due_at nulls first
                         limit 1
                         for no key update of sale skip locked
@@ -180,14 +184,18 @@ class JdbcBallots implements Ballots {
     }
 
     @Override
-    public Optional<byte[]> part(SaleId offer, BallotFile.Kind file, int number) {
+    public byte[] parts(SaleId offer, BallotFile.Kind file, int first, int last) {
         return jdbc.sql(
-                        "select lines from ballot_file where offer_id = :offer and file = :file and part = :part")
+                        """
+                        select coalesce(string_agg(lines, '' order by part), '') from ballot_file
+                        where offer_id = :offer and file = :file and part between :first and :last
+                        """)
                 .param("offer", offer.value())
                 .param("file", file.name())
-                .param("part", number)
-                .query((row, _) -> row.getString("lines").getBytes(StandardCharsets.UTF_8))
-                .optional();
+                .param("first", first)
+                .param("last", last)
+                .query((row, _) -> row.getString(1).getBytes(StandardCharsets.UTF_8))
+                .single();
     }
 
     /// The hashes of mailboxes are personal data, which an ended ballot no longer needs.

@@ -79,43 +79,77 @@ class PublishedBallots {
 
     /// Streams a stored file, and holds no connection to the database while the client reads.
     ///
-    /// @throws ProblemException if it is not published yet
+    /// @throws ProblemException if it is not published
     ResponseEntity<StreamingResponseBody> download(
             SaleId offer, BallotFile.Kind file, WebRequest request) {
-        var progress = ballots.recordsOf(offer).progress();
-        var list = progress.list();
-        boolean isList = file == BallotFile.Kind.LIST;
-        var hash = isList && list != null ? list.hash() : progress.resultHash();
-        if (hash == null) {
-            throw new ProblemException(
-                    SaleProblem.WRONG_STATUS,
-                    isList
-                            ? "The list is available once it has closed"
-                            : "The result is available after the draw");
-        }
+        var edition = editionOf(offer, file);
         // This also sets the header ETag. Spring does not compare it by itself for a streamed body.
-        if (request.checkNotModified("W/\"" + hash + "\"")) {
+        if (request.checkNotModified("W/\"" + edition.hash() + "\"")) {
             return ResponseEntity.status(HttpStatus.NOT_MODIFIED).build();
         }
         var download =
                 Download.of(
-                        "%s-%s.ndjson".formatted(isList ? "lots" : "admissions", offer),
+                        "%s-%s.ndjson".formatted(edition.name(), offer),
                         MediaType.APPLICATION_NDJSON,
                         out -> {
-                            var part = part(offer, file, hash, 1);
-                            for (int next = 2; part.length > 0; next++) {
-                                out.write(part);
-                                part = part(offer, file, hash, next);
+                            var lines = read(offer, file, edition, 0);
+                            for (int next = 1; lines.length > 0; next++) {
+                                out.write(lines);
+                                lines = read(offer, file, edition, next);
                             }
                         });
+        var caching =
+                file == BallotFile.Kind.OUTCOMES
+                        ? CacheControl.noCache()
+                        : CacheControl.maxAge(FILES_KEPT);
         return ResponseEntity.ok()
                 .headers(download.getHeaders())
-                .cacheControl(CacheControl.maxAge(FILES_KEPT).cachePublic())
+                .cacheControl(caching.cachePublic())
                 .body(download.getBody());
     }
 
-    private byte[] part(SaleId offer, BallotFile.Kind file, String hash, int number) {
-        return parts.get(
-                hash + "/" + number, _ -> ballots.part(offer, file, number).orElse(new byte[0]));
+    private Edition editionOf(SaleId offer, BallotFile.Kind file) {
+        var records = ballots.recordsOf(offer);
+        var progress = records.progress();
+        var list = progress.list();
+        var result = progress.resultHash();
+        if (file == BallotFile.Kind.LIST) {
+            if (list == null) {
+                throw notPublished("The list is available once it has closed");
+            }
+            return new Edition("lots", list.hash(), 1, Integer.MAX_VALUE);
+        }
+        if (result == null) {
+            throw notPublished("The result and the outcomes are available after the draw");
+        }
+        if (file == BallotFile.Kind.RESULT) {
+            return new Edition("admissions", result, 1, Integer.MAX_VALUE);
+        }
+        return records.outcomes()
+                .map(it ->
+                        new Edition(
+                                "outcomes",
+                                it.lines() == 0 ? result : it.lastHash(),
+                                Ballots.LINES_PER_READ,
+                                it.lines()))
+                .orElseThrow(() ->
+                        notPublished(
+                                "The list of this ballot closed before the shop began to publish outcomes"));
     }
+
+    private static ProblemException notPublished(String detail) {
+        return new ProblemException(SaleProblem.WRONG_STATUS, detail);
+    }
+
+    /// @param number from 0
+    private byte[] read(SaleId offer, BallotFile.Kind file, Edition edition, int number) {
+        int before = number * edition.partsPerRead();
+        int last = Math.min(before + edition.partsPerRead(), edition.partsMax());
+        return parts.get(
+                file + "/" + edition.hash() + "/" + number,
+                _ -> ballots.parts(offer, file, before + 1, last));
+    }
+
+    /// A file up to the line with this hash.
+    private record Edition(String name, String hash, int partsPerRead, int partsMax) {}
 }

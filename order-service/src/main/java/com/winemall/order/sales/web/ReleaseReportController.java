@@ -124,6 +124,17 @@ class ReleaseReportController {
                 out -> admissions.writeLots(id, out));
     }
 
+    /// The file grows for as long as the orders of the ballot change.
+    @Operation(summary = "Download what became of each bottle of a ballot")
+    @SecurityRequirements
+    @GetMapping(path = "/{id}/outcomes", produces = MediaType.APPLICATION_NDJSON_VALUE)
+    ResponseEntity<StreamingResponseBody> outcomes(@PathVariable UUID id, WebRequest request) {
+        if (!known.get(id).isBallot()) {
+            throw new ProblemException(SaleProblem.EVENT_NOT_FOUND, "Only a ballot has outcomes");
+        }
+        return ballots.download(new SaleId(id), BallotFile.Kind.OUTCOMES, request);
+    }
+
     /// Both logs reveal the secret of the lottery.
     private void requireComplete(UUID id) {
         known.release(id);

@@ -9,6 +9,7 @@ import static com.winemall.order.sales.core.StoredSale.TITLE;
 import static com.winemall.order.sales.core.StoredSale.WINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -19,6 +20,7 @@ import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.Ballot.Step;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,8 +31,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The people are numbered by their places in the draw of the first wine, from 0.
 class BallotTest {
@@ -58,6 +63,7 @@ class BallotTest {
                     .toList();
 
     private Offer offer;
+    private int outcomesRead;
     private Integer winsMax;
     private Beacon.Round beacon = new Beacon.Round("c4", "key", "test", 0, 3, 7);
 
@@ -126,6 +132,157 @@ class BallotTest {
     }
 
     @Test
+    void the_outcomes_are_linked_to_the_result_and_have_the_times_of_the_orders() {
+        open(1);
+        var person = enter(0, false, 1).person();
+        runTo(Step.SERVING);
+        var lapsedAt = records.now;
+
+        lapse(0);
+
+        var line =
+                "{'at':'%s','event':'%s','productId':'%s','place':1,'person':'%s','units':1,'previous':'%s'}";
+        assertThat(tables.outcomes)
+                .containsExactly(
+                        json(
+                                line.formatted(
+                                        orderOf(0).placedAt(),
+                                        "ORDERED",
+                                        WINE,
+                                        person,
+                                        Lottery.hash(tables.result.getLast()))),
+                        json(
+                                line.formatted(
+                                        lapsedAt,
+                                        "LAPSED",
+                                        WINE,
+                                        person,
+                                        Lottery.hash(tables.outcomes.getFirst()))));
+    }
+
+    @Test
+    void the_outcomes_follow_a_bottle_from_place_to_place_and_beyond_the_end() {
+        open(1);
+        IntStream.range(0, 6).forEach(i -> enter(i, false, 1));
+        runTo(Step.SERVING);
+
+        end(0, OrderStatus.CANCELLED, CancelReason.CUSTOMER_REQUEST);
+        tables.former.addAll(people.subList(1, 3));
+        end(1, OrderStatus.CANCELLED, CancelReason.CUSTOMER_REQUEST);
+        end(3, OrderStatus.CANCELLED, CancelReason.INELIGIBLE);
+        paid(4, 1, 0, 0, 0, 1);
+        records.at(END);
+        then(LockedOffer::handleDue);
+        runTo(Step.DONE);
+        end(4, OrderStatus.CANCELLED, CancelReason.OPERATOR);
+
+        assertThat(newOutcomes())
+                .containsExactly(
+                        "ORDERED #1 1",
+                        "CANCELLED #1 1 CUSTOMER",
+                        "PASSED_ON #2 1",
+                        "ORDERED #2 1",
+                        "CANCELLED #2 1 SHOP ACCOUNT_DELETED",
+                        "PASSED_ON #3 1",
+                        "PASSED_OVER #3 1 ACCOUNT_DELETED",
+                        "PASSED_ON #4 1",
+                        "ORDERED #4 1",
+                        "CANCELLED #4 1 SHOP INELIGIBLE",
+                        "PASSED_ON #5 1",
+                        "ORDERED #5 1",
+                        "PAID #5 1",
+                        "CLOSED 0 ENDED",
+                        "CANCELLED #5 1 STAFF",
+                        "SHELVED 1");
+    }
+
+    @Test
+    void a_part_of_an_order_is_published_and_passed_on_only_when_all_its_units_are_back() {
+        open(3);
+        enter(0, false, 3);
+        enter(1, true, 3);
+        runTo(Step.SERVING);
+        paid(0, 3, 0, 0, 0, 3);
+        assertThat(newOutcomes()).containsExactly("ORDERED #1 3", "PAID #1 3");
+
+        paid(0, 1, 0, 1, 1, 2);
+        assertThat(newOutcomes()).isEmpty();
+        assertThat(orders).hasSize(1);
+
+        paid(0, 0, 1, 2, 1, 1);
+        assertThat(newOutcomes())
+                .containsExactly(
+                        "CANCELLED #1 2 STAFF",
+                        "REFUNDED #1 1",
+                        "WRITTEN_OFF 1",
+                        "PASSED_ON #2 2",
+                        "ORDERED #2 2");
+
+        paid(0, 0, 0, 2, 1, 0);
+        assertThat(newOutcomes()).containsExactly("ADDED 1");
+    }
+
+    @Test
+    void the_outcomes_have_the_bottles_that_are_lost_or_called_off_after_the_closing() {
+        open(6);
+        enter(0, false, 1);
+        enter(1, true, 3);
+        enter(2, false, 1);
+        assertThat(writeOff(1)).isEmpty();
+        runTo(Step.LISTED);
+        assertThat(writeOff(1)).isEmpty();
+        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtCounter(1));
+        runTo(Step.SERVING);
+        assertThat(newOutcomes())
+                .containsSubsequence(
+                        "WRITTEN_OFF 1",
+                        "SOLD_AT_COUNTER 1",
+                        "TAKEN_BACK #3 1",
+                        "TAKEN_BACK #2 1",
+                        "ORDERED #2 2")
+                .contains("ORDERED #1 1")
+                .hasSize(6);
+
+        then(it -> it.rules().cancel("Corked."));
+        end(1, OrderStatus.CANCELLED, CancelReason.OPERATOR);
+
+        assertThat(newOutcomes())
+                .containsExactly("CANCELLED #2 2 STAFF", "CLOSED 0 CALLED_OFF", "SHELVED 2");
+    }
+
+    @Test
+    void the_outcomes_catch_up_with_a_step_that_version_1_0_0_has_taken() {
+        open(1);
+        enter(0, false, 1);
+        enter(1, false, 1);
+        runTo(Step.SERVING);
+        var file = tables.outcomeFile;
+        tables.outcomeFile = null;
+        lapse(0);
+        tables.outcomeFile = file;
+
+        step();
+
+        assertThat(newOutcomes())
+                .containsExactly("ORDERED #1 1", "LAPSED #1 1", "PASSED_ON #2 1", "ORDERED #2 1");
+    }
+
+    @Test
+    void a_ballot_whose_list_version_1_0_0_has_closed_goes_on_without_outcomes() {
+        open(1);
+        enter(0, false, 1);
+        enter(1, false, 1);
+        runTo(Step.LISTED);
+        tables.outcomeFile = null;
+
+        runTo(Step.SERVING);
+        lapse(0);
+
+        assertThat(ordered()).containsExactly("0:[1]", "1:[1]");
+        assertThat(tables.outcomes).isEmpty();
+    }
+
+    @Test
     void all_that_a_person_wins_is_one_order_also_without_a_beacon() {
         beacon = null;
         open(3, 3, 3);
@@ -156,6 +313,8 @@ class BallotTest {
         lapse(0);
 
         assertThat(ordered()).containsExactly("0:[1]", "1:[2]", "2:[1]");
+        assertThat(newOutcomes())
+                .endsWith("PASSED_OVER #2 0 WINS_MAX", "PASSED_ON #3 1", "ORDERED #3 1");
     }
 
     @Test
@@ -478,11 +637,61 @@ class BallotTest {
 
     /// Ends the person's order, and lets the ballot hand its units out.
     private void lapse(int person) {
-        orders.stream()
-                .filter(it -> it.customerId().equals(people.get(person)))
-                .forEach(it -> records.states.put(it.id(), Draw.State.ENDED));
-        IntStream.range(0, 5).forEach(_ -> step());
+        end(person, OrderStatus.TIMEOUT, CancelReason.PAYMENT_TIMEOUT);
         assertThat(tables.progress().dueAt()).isAfter(records.now);
+    }
+
+    private void end(int person, OrderStatus status, CancelReason reason) {
+        int units = orderOf(person).lines().getFirst().quantity();
+        follow(person, new WonOrder(status, reason, DRAW, records.now, units, 0, 0, 0, 0));
+    }
+
+    /// Changes the person's paid order, whose other units are back unless it still `keeps` them.
+    private void paid(
+            int person, int units, int writtenOff, int shopsFault, int givenUp, int keeps) {
+        follow(
+                person,
+                new WonOrder(
+                        OrderStatus.PREPARING,
+                        null,
+                        DRAW,
+                        records.now,
+                        units,
+                        writtenOff,
+                        shopsFault,
+                        givenUp,
+                        keeps));
+    }
+
+    private void follow(int person, WonOrder changed) {
+        records.wonOrders.put(orderOf(person).id(), changed);
+        IntStream.range(0, 5).forEach(_ -> step());
+    }
+
+    private Order orderOf(int person) {
+        return orders.stream()
+                .filter(it -> it.customerId().equals(people.get(person)))
+                .findAny()
+                .orElseThrow();
+    }
+
+    /// Returns the event, the place, the units, and any author or reason of each line that was
+    /// added to the outcomes since the last call.
+    private List<String> newOutcomes() {
+        var lines =
+                tables.outcomes.stream()
+                        .skip(outcomesRead)
+                        .map(JsonMapper.shared()::readTree)
+                        .toList();
+        outcomesRead += lines.size();
+        return lines.stream()
+                .map(line ->
+                        Stream.of("event", "place", "units", "by", "reason")
+                                .filter(line::has)
+                                .map(it ->
+                                        (it.equals("place") ? "#" : "") + line.get(it).asString())
+                                .collect(Collectors.joining(" ")))
+                .toList();
     }
 
     /// Returns the person and the units of each order.

@@ -6,12 +6,15 @@ import com.winemall.firstcome.pool.Lottery;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,14 +27,16 @@ final class StoredBallot implements BallotRecords {
     final Set<CustomerId> former = new HashSet<>();
     final List<String> list = new ArrayList<>();
     final List<String> result = new ArrayList<>();
+    final List<String> outcomes = new ArrayList<>();
+    OutcomeFile outcomeFile;
 
-    private final ToIntFunction<BallotLot> unitsInOrder;
+    private final Map<String, LotOutcome> lotOutcomes = new HashMap<>();
+    private final Function<BallotLot, WonOrder> orderOf;
     private Ballot progress = Ballot.NEW;
     int created;
 
-    /// @param unitsInOrder the units that the order of a lot still has
-    StoredBallot(ToIntFunction<BallotLot> unitsInOrder) {
-        this.unitsInOrder = unitsInOrder;
+    StoredBallot(Function<BallotLot, WonOrder> orderOf) {
+        this.orderOf = orderOf;
     }
 
     @Override
@@ -76,7 +81,11 @@ final class StoredBallot implements BallotRecords {
 
     @Override
     public void append(BallotFile.Kind file, List<String> lines) {
-        (file == BallotFile.Kind.LIST ? list : result).addAll(lines);
+        switch (file) {
+            case LIST -> list.addAll(lines);
+            case RESULT -> result.addAll(lines);
+            case OUTCOMES -> outcomes.addAll(lines);
+        }
     }
 
     @Override
@@ -126,9 +135,46 @@ final class StoredBallot implements BallotRecords {
     @Override
     public Claims claimsOn(SaleId item) {
         return new Claims(
-                of(item).filter(it -> it.orderId() != null).mapToInt(unitsInOrder).sum(),
+                of(item).filter(it -> it.orderId() != null)
+                        .map(orderOf)
+                        .mapToInt(WonOrder::unitsKept)
+                        .sum(),
                 of(item).filter(StoredBallot::awaitsOrder).mapToInt(BallotLot::granted).sum());
     }
+
+    @Override
+    public void store(OutcomeFile next) {
+        outcomeFile = next;
+    }
+
+    @Override
+    public Optional<OutcomeFile> outcomes() {
+        return Optional.ofNullable(outcomeFile);
+    }
+
+    @Override
+    public List<FollowedLot> followedLots() {
+        return lots.values().stream()
+                .filter(it ->
+                        it.won() > 0
+                                || it.granted() > 0
+                                || it.passed()
+                                || lotOutcomes.containsKey(it.score()))
+                .map(it ->
+                        new FollowedLot(
+                                it,
+                                lotOutcomes.getOrDefault(it.score(), LotOutcome.asDrawn(it)),
+                                it.orderId() == null ? null : orderOf.apply(it)))
+                .toList();
+    }
+
+    @Override
+    public void storeOutcomes(List<FollowedLot> changed) {
+        changed.forEach(it -> lotOutcomes.put(it.lot().score(), it.outcome()));
+    }
+
+    @Override
+    public void forgetOrderChanges() {}
 
     Stream<BallotLot> of(SaleId item) {
         return lots.values().stream().filter(it -> it.itemId().equals(item));

@@ -19,6 +19,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.OrderTimes;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,9 +72,23 @@ final class StoredSale implements SaleRecords, ReleasePools {
     /// An order is UNPAID unless it is listed here.
     final Map<OrderId, Draw.State> states = new HashMap<>();
 
+    /// The order of a lot is unpaid and has all its units unless it is listed here.
+    final Map<OrderId, WonOrder> wonOrders = new HashMap<>();
+
     private final StoredBallot ballot =
-            new StoredBallot(
-                    lot -> states.get(lot.orderId()) == Draw.State.ENDED ? 0 : lot.granted());
+            new StoredBallot(lot ->
+                    wonOrders.getOrDefault(
+                            lot.orderId(),
+                            new WonOrder(
+                                    OrderStatus.NOTPAYED,
+                                    null,
+                                    now,
+                                    now,
+                                    lot.granted(),
+                                    0,
+                                    0,
+                                    0,
+                                    lot.granted())));
 
     final List<Wish> openWishes = new ArrayList<>();
     final List<Wish> decidedWishes = new ArrayList<>();

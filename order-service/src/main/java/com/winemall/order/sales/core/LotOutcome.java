@@ -1,0 +1,24 @@
+package com.winemall.order.sales.core;
+
+/// What the file of a ballot's outcomes has said about a lot so far.
+///
+/// @param held the units that the lot has now
+/// @param writtenOff as in [WonOrder], like `shopsFault` and `givenUp`
+public record LotOutcome(Stage stage, int held, int writtenOff, int shopsFault, int givenUp) {
+
+    /// Returns the outcome of a lot that the file has not named yet.
+    public static LotOutcome asDrawn(BallotLot lot) {
+        return withoutOrder(Stage.DRAWN, lot.won());
+    }
+
+    static LotOutcome withoutOrder(Stage stage, int held) {
+        return new LotOutcome(stage, held, 0, 0, 0);
+    }
+
+    public enum Stage {
+        DRAWN,
+        PASSED_OVER,
+        ORDERED,
+        PAID
+    }
+}

@@ -1,0 +1,34 @@
+package com.winemall.order.sales.core;
+
+import java.util.List;
+
+/// How far the file of a ballot's outcomes is written. [BallotOutcomes] adds to it.
+///
+/// @param lastHash of its last line; empty while it has none
+/// @param wines what the file has said about each item so far
+public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
+
+    /// Returns the file of a ballot whose list closes now.
+    static OutcomeFile emptyFor(LockedOffer offer) {
+        var wines =
+                offer.items().stream()
+                        .map(it -> Wine.of(it, BallotOrders.unitsOf(it), false))
+                        .toList();
+        return new OutcomeFile(0, "", wines);
+    }
+
+    /// @param units that are free, that lots hold, or that their orders have written off
+    /// @param writtenOff the total of the wine's [Shrinkage]
+    /// @param soldAtCounter the total of the wine's [Shrinkage]
+    public record Wine(int units, int writtenOff, int soldAtCounter, boolean closed) {
+
+        static Wine of(LockedSale item, int units, boolean closed) {
+            var lost = item.shrinkage;
+            return new Wine(units, lost.writtenOff(), lost.taken() + lost.lacking(), closed);
+        }
+
+        Wine without(int shelved) {
+            return new Wine(units - shelved, writtenOff, soldAtCounter, closed);
+        }
+    }
+}
