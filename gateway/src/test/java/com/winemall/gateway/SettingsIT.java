@@ -17,6 +17,8 @@ import com.winemall.settings.SharedRead;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -27,16 +29,19 @@ class SettingsIT {
 
     private static final String LOGO = "0123456789abcdef0123456789abcdef.png";
 
+    private final int port;
     private final Client client;
     private final CurrentSettings settings;
 
     SettingsIT(@LocalServerPort int port, CurrentSettings settings) {
+        this.port = port;
         this.client = Client.of(port);
         this.settings = settings;
     }
 
     @AfterEach
     void return_to_the_initial_settings() {
+        PRODUCTS.forgetScripts();
         publish(ORDERS, null, null, null);
     }
 
@@ -94,6 +99,32 @@ class SettingsIT {
                 .allMatch(it -> it.received("Authorization").equals("Bearer " + token));
         assertThat(shared.received(SharedRead.HEADER)).isEqualTo("true");
         assertThat(own.received(SharedRead.HEADER)).isEmpty();
+    }
+
+    @Test
+    void only_the_pages_of_adults_go_on_watching_a_wine_when_the_check_becomes_access() {
+        var wine = "/api/products/" + UUID.randomUUID();
+        var price = new AtomicInteger(1);
+        PRODUCTS.script(wine, _ -> Mono.just(Map.of("price", price.get())));
+        try (var visitor = OpenPage.ofVisitor(port, "/api/live").watching(wine, "/api/closure");
+                var member = OpenPage.ofMember(port, Tokens.of(Client.newCustomer()));
+                var adult = OpenPage.ofMember(port, Tokens.ofAnAdult(Client.newCustomer()))) {
+            Stream.of(visitor, member.watching(wine), adult.watching(wine))
+                    .forEach(page -> page.await("resource", it -> it.at("/body").has("price")));
+
+            publish(ORDERS, null, null, new AgeRule(AdultsOnly.ACCESS));
+            price.set(2);
+
+            adult.await("resource", it -> it.at("/body/price").asInt(0) == 2);
+            for (var page : List.of(visitor, member)) {
+                page.await("resource", it -> !it.has("body"));
+                assertThat(page.frames("resource"))
+                        .noneMatch(it -> it.at("/body/price").asInt(0) == 2)
+                        .filteredOn(it -> !it.has("body"))
+                        .extracting(it -> it.get("path").asString())
+                        .containsExactly(wine);
+            }
+        }
     }
 
     private void publish(FakeService by, Look look, LegalTexts texts, AgeRule age) {

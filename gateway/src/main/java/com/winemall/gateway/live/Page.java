@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.entries.Sender;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import com.winemall.gateway.shared.Clearance;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -41,6 +42,7 @@ final class Page {
     private final Channel channel;
     private final InetAddress address;
     private final @Nullable Jwt token;
+    private final Clearance clearance;
     private final Consumer<CloseReason> onClose;
     private final SequencedMap<String, Long> versions = new LinkedHashMap<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -60,6 +62,7 @@ final class Page {
         this.channel = channel;
         this.address = address;
         this.token = token;
+        this.clearance = Clearance.of(token);
         this.onClose = onClose;
     }
 
@@ -73,6 +76,10 @@ final class Page {
 
     @Nullable Jwt token() {
         return token;
+    }
+
+    Clearance clearance() {
+        return clearance;
     }
 
     @Nullable String customer() {

@@ -30,6 +30,9 @@ import reactor.core.publisher.Flux;
 /// Pushes shared answers, such as the state of a release, to the pages that watch them. Each is
 /// read once a second and encoded once, however many pages there are. Pushing has a fixed pace and
 /// is the first work to stop under load, so a page may skip states, but always gets the latest.
+///
+/// The right to read is checked again before each push, because the merchant can change the adult
+/// check while pages are open. [OpenPages] closes a page whose token has expired or was revoked.
 @Component
 class Watches {
 
@@ -85,7 +88,7 @@ class Watches {
         page.watch(paths);
         for (var path : before) {
             if (!paths.contains(path)) {
-                watches.computeIfPresent(path, (_, watch) -> watch.without(page));
+                watches.computeIfPresent(path, (_, watch) -> watch.without(List.of(page)));
             }
         }
         for (var path : paths) {
@@ -176,11 +179,12 @@ class Watches {
             return this;
         }
 
-        /// Removes the page. If it was the holder, another page takes over. Returns null if no page
-        /// can, which ends this watch; a frame without a body then makes the remaining pages poll.
-        @Nullable Watch without(Page page) {
-            pages.remove(page);
-            if (!page.equals(holder)) {
+        /// Removes the pages. If one was the holder, another page takes over. Returns null if no
+        /// page can, which ends this watch; a frame without a body then makes the remaining pages
+        /// poll.
+        @Nullable Watch without(List<Page> leaving) {
+            leaving.forEach(pages::remove);
+            if (!leaving.contains(holder)) {
                 return this;
             }
             lease.close();
@@ -202,6 +206,20 @@ class Watches {
             pages.clear();
         }
 
+        /// Removes the pages that may no longer read this path. The frame without a body makes them
+        /// poll, and the gateway's refusal then tells them what to do.
+        private void dismissBarred() {
+            var readers = shared.readersOf(path);
+            var barred =
+                    pages.keySet().stream()
+                            .filter(it -> !readers.contains(it.clearance()))
+                            .toList();
+            if (!barred.isEmpty()) {
+                watches.computeIfPresent(path, (_, watch) -> watch.without(barred));
+                barred.forEach(page -> page.send(frame("")));
+            }
+        }
+
         private void end() {
             watches.compute(
                     path,
@@ -216,6 +234,7 @@ class Watches {
         }
 
         void tick() {
+            dismissBarred();
             read();
             var state = latest;
             if (state == null) {

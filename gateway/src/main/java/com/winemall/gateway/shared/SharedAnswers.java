@@ -11,7 +11,9 @@ import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.SharedRead;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -55,14 +57,25 @@ public class SharedAnswers {
     ///
     /// @param reader a verified token; null for a visitor who is not logged in
     public boolean has(String path, @Nullable Jwt reader) {
-        return Resource.at(path).filter(resource -> mayRead(resource, reader)).isPresent();
+        return Resource.at(path)
+                .filter(resource -> mayRead(resource, Clearance.of(reader)))
+                .isPresent();
+    }
+
+    /// Returns the clearances for which [#has] is true now. The merchant can change them at any
+    /// time.
+    public Set<Clearance> readersOf(String path) {
+        var readers = EnumSet.allOf(Clearance.class);
+        var resource = Resource.at(path);
+        readers.removeIf(reader -> resource.filter(it -> mayRead(it, reader)).isEmpty());
+        return readers;
     }
 
     /// The service's answer, which is at most a second old. It is empty unless [#has] is true, and
     /// fails if the service does not respond, or with [OverBudget] if a call would be one too many.
     public Mono<ServiceCalls.Response> get(String path, @Nullable Jwt reader) {
         return Resource.at(path)
-                .filter(resource -> mayRead(resource, reader))
+                .filter(resource -> mayRead(resource, Clearance.of(reader)))
                 .map(resource ->
                         Mono.deferContextual(context -> shared(resource, path, reader, context)))
                 .orElseGet(Mono::empty);
@@ -92,11 +105,11 @@ public class SharedAnswers {
         };
     }
 
-    private boolean mayRead(Resource resource, @Nullable Jwt reader) {
+    private boolean mayRead(Resource resource, Clearance reader) {
         if (!needsLogin(resource)) {
             return true;
         }
-        return switch (Clearance.of(reader)) {
+        return switch (reader) {
             case VISITOR -> false;
             case MEMBER -> resource.audience == Resource.Audience.MEMBERS;
             case ADULT -> true;
