@@ -24,3 +24,13 @@ test("a sold-out wine lowers the minimum, and does not count towards it", () => 
 
   expect(choice).toMatchObject({ minimum: 3, lacking: 2 });
 });
+
+test("unpaid bottles neither lower the minimum nor count towards it", () => {
+  const choice = choiceOf([bottle, { ...box, left: 0, unpaid: 1 }], { bottle: 3, box: 1 }, 6);
+
+  expect(choice).toMatchObject({ minimum: 6, lacking: 3, awaitsOthers: true });
+});
+
+test("a customer who can reach the minimum does not wait for unpaid orders", () => {
+  expect(choiceOf([{ ...bottle, left: 1, unpaid: 2 }, box], {}, 6).awaitsOthers).toBe(false);
+});

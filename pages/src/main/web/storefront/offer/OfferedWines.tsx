@@ -97,7 +97,7 @@ type BarProps = {
 
 /** The total of a choice and the button that sends it. They stay on the screen below the wines. */
 export function ChoiceBar({ choice, label, isBlocked, problem, onClick }: BarProps) {
-  const { bottles, total, minimum, lacking } = choice;
+  const { bottles, total, minimum, lacking, awaitsOthers } = choice;
   const delivery = useDeliveryCost(total);
   return (
     <div class="offer-bar">
@@ -115,9 +115,11 @@ export function ChoiceBar({ choice, label, isBlocked, problem, onClick }: BarPro
         {bottles > 0 && delivery.note}
         {lacking > 0 && (
           <span class="badge warning">
-            {text.minimum({ count: minimum })} {bottles > 0 && text.lacking({ count: lacking })}
+            {text.minimum({ count: minimum })}{" "}
+            {bottles > 0 && !awaitsOthers && text.lacking({ count: lacking })}
           </span>
-        )}
+        )}{" "}
+        {awaitsOthers && text.awaitsOthers}
       </p>
       <button
         class="button primary large"

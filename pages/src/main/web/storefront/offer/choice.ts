@@ -9,6 +9,8 @@ export type Offered = {
   limit: number;
   /** The units that are left, if they can run out. A customer may choose more, and queue. */
   left?: number;
+  /** The units in other customers' unpaid orders, which may still come back. */
+  unpaid?: number;
   /** The units in the customer's earlier orders. */
   taken?: number;
   calledOff?: string;
@@ -26,11 +28,13 @@ export function choiceOf(offered: Offered[], quantities: Quantities, minimumBott
   const sum = (of: (it: Offered) => number) => offered.reduce((all, it) => all + of(it), 0);
   const obtainable = (unitsOf: (it: Offered) => number) =>
     sum((it) => Math.min(unitsOf(it), it.left ?? Infinity) * it.wine.packSize);
-  // The minimum yields to what the customer can get, but not to their earlier orders.
+  // Only paid and withdrawn bottles lower the minimum, and the customer's earlier orders do not.
+  const unsold = (it: Offered) => Math.min(it.limit, (it.left ?? Infinity) + (it.unpaid ?? 0));
   const minimum = Math.min(
     minimumBottles,
-    obtainable((it) => it.limit) + sum((it) => (it.taken ?? 0) * it.wine.packSize),
+    sum((it) => (unsold(it) + (it.taken ?? 0)) * it.wine.packSize),
   );
+  const most = obtainable((it) => it.limit);
   return {
     quantityOf,
     items: offered
@@ -41,6 +45,14 @@ export function choiceOf(offered: Offered[], quantities: Quantities, minimumBott
     minimum,
     /** The bottles that the choice lacks to reach the minimum. */
     lacking: Math.max(0, minimum - obtainable(quantityOf)),
+    /** Whether bottles are left, but too few for the minimum until unpaid orders have ended. */
+    awaitsOthers:
+      most > 0 &&
+      most <
+        Math.min(
+          minimum,
+          sum((it) => unsold(it) * it.wine.packSize),
+        ),
   };
 }
 

@@ -180,17 +180,32 @@ class ItemsIT {
     }
 
     @Test
-    void the_minimum_yields_to_a_fresh_shortfall_and_to_what_is_left_but_not_to_an_old_one() {
+    void the_minimum_yields_to_units_that_are_paid_but_not_to_those_that_are_only_held() {
         minimum = 3;
-        open(6, 3);
+        open(1, 3);
         assertThat(enter(click(WHAT_IS_LEFT, 1, 1))).isEqualTo(new BelowMinimum(3));
-        assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Admitted.class);
-        assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isInstanceOf(Admitted.class);
-
-        TestClock.RUNNING.advance(Duration.ofMinutes(1));
+        var plain = ((Admitted) enter(click(ALL, 0, 3))).admission();
 
         assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isEqualTo(new BelowMinimum(3));
-        assertThat(enter(click(ALL, 3, 0))).isInstanceOf(Admitted.class);
+        TestClock.RUNNING.advance(Duration.ofSeconds(35));
+        assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(3));
+        assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Waiting.class);
+        loseRedis();
+        assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(3));
+
+        transaction.executeWithoutResult(_ -> admissions.sell(List.of(plain.reference()), "paid"));
+        await().atMost(TIMEOUT).until(() -> enter(click(ALL, 1, 0)) instanceof Admitted);
+    }
+
+    @Test
+    void the_minimum_yields_to_an_item_that_is_withdrawn_and_then_demands_all_that_is_left() {
+        minimum = 3;
+        open(2, 3);
+        assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Admitted.class);
+
+        pools.close(items.get(1));
+        awaitSettled(items.get(1));
+
         assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(2));
         assertThat(enter(click(ALL, 2, 0))).isInstanceOf(Admitted.class);
     }

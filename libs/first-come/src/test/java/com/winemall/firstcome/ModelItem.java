@@ -73,6 +73,19 @@ final class ModelItem {
         return free >= asked.least() && line.isEmpty();
     }
 
+    /// Returns the most that the person could have in the end, if no held unit were paid.
+    long possibleFor(UUID person) {
+        int bought = standOf(person).bought;
+        long unsold = state.equals("CLOSED") ? 0 : quantity - sold;
+        return bought + Math.max(0, Math.min(unsold, perPerson - bought));
+    }
+
+    /// Returns how many of the wanted units are free for the person now.
+    long freeFor(UUID person, int wanted) {
+        long most = Math.min(wanted, perPerson - standOf(person).bought);
+        return line.isEmpty() ? Math.max(0, Math.min(most, free)) : 0;
+    }
+
     boolean letsWait(Asked asked) {
         return hasQueue && !state.equals("CLOSED") && !isTooMuch(asked.least());
     }

@@ -16,6 +16,7 @@ final class ModelPool {
 
     final List<ModelItem> items = new ArrayList<>();
     String state = "OPEN";
+    int minimum;
     private final AtomicLong tickets = new AtomicLong();
 
     void add(long quantity, int perPerson, boolean hasQueue) {
@@ -81,6 +82,13 @@ final class ModelPool {
             var fitting = lines.stream().filter(it -> it.fits(asked(it))).toList();
             if (!acceptsFewer && lines.size() > 1 && !fitting.equals(lines)) {
                 return "SOLD_OUT";
+            }
+            long least =
+                    Math.min(minimum, items.stream().mapToLong(it -> it.possibleFor(person)).sum());
+            long units =
+                    lines.stream().mapToLong(it -> it.freeFor(person, asked(it).units())).sum();
+            if (!fitting.isEmpty() && units < least) {
+                return "BELOW_MINIMUM " + least;
             }
             List<String> places = new ArrayList<>();
             fitting.forEach(it -> places.add(it.enter(person, request, asked(it))));

@@ -106,6 +106,7 @@ class ScriptsAgainstModelIT {
             for (int i = 0; i < (seed < GAMES_WITH_ONE_ITEM ? 1 : 3); i++) {
                 model.add(random.nextInt(12), perPerson, hasQueue);
             }
+            model.minimum = seed % 3 == 1 ? 2 + seed % 4 : 0;
             scripts.rebuild(row(), 0, 0, Instant.EPOCH);
             scripts.finish(row());
         }
@@ -165,7 +166,7 @@ class ScriptsAgainstModelIT {
                                             new Arrival.Line(
                                                     it.position, wanted.get(it.position), 1, null))
                                     .toList(),
-                            0,
+                            model.minimum,
                             acceptsFewer,
                             null,
                             null,
@@ -196,7 +197,7 @@ class ScriptsAgainstModelIT {
                             .collect(Collectors.joining(", "));
                 }
                 case "WAITING" -> "WAITING " + new TreeMap<>(reply.positions(1));
-                case "TOO_MANY" -> reply.text(0) + " " + reply.number(1);
+                case "TOO_MANY", "BELOW_MINIMUM" -> reply.text(0) + " " + reply.number(1);
                 default -> reply.text(0);
             };
         }

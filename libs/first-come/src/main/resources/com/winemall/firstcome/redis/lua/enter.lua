@@ -16,9 +16,6 @@ local JUST_BEFORE = 1000000
 -- An arrival is dated back, and a draw is delayed, by at most this many microseconds.
 local LAG_MAX = 30000000
 
--- For this many microseconds after others took units of an item, a person cannot be expected to know of it.
-local JUST_TAKEN = 30000000
-
 -- A Redis that has lost a pool has lost the watermarks, too. Every gateway reports again within this time.
 local REPORTS_WITHIN = 2000000
 local EPOCH_OF_FIRST_BUILD = 2
@@ -178,9 +175,9 @@ local function reply_over_limit(arrival, asked)
   end
 end
 
--- The minimum yields to what the person can get at the time `at`. Units that are not there count towards it only
--- if others have just taken them. It does not yield to the person's own purchases, which could be cancelled
--- afterwards. A lot was checked when it was taken.
+-- The minimum yields to what the person could get at the time `at` if all unpaid units came back, so holding units
+-- from a second account does not lower it. Neither do the person's own purchases, which could be cancelled
+-- afterwards. Only the units that the person gets now count towards it. A lot was checked when it was taken.
 local function reply_below_minimum(arrival, own, at)
   if arrival.minimum == '0' or arrival.is_drawn then
     return nil
@@ -188,13 +185,13 @@ local function reply_below_minimum(arrival, own, at)
   local possible, counted = 0, 0
   for _, line in ipairs(arrival.lines) do
     local item = line.item
-    local admission = with_item(own, item)
-    local free = (at > now or queue_length(item) == 0) and number(of(item, 'free')) - kept_at(line, at) or 0
-    local units = math.max(0, math.min(free, limit_of(line) - units_bought(admission)))
-    local is_news = is_open(item) and not waits(admission) and now < number(of(item, 'takenAt')) + JUST_TAKEN
-        and field(of(item, 'takenBy')) ~= arrival.person
-    possible = possible + (units + units_bought(admission)) * line.size
-    counted = counted + (is_news and line.quantity or math.min(line.quantity, units)) * line.size
+    local bought = units_bought(with_item(own, item))
+    local free = number(of(item, 'free')) - kept_at(line, at)
+    local unsold = is_open(item) and free + number(of(item, 'held')) or 0
+    possible = possible + (bought + math.max(0, math.min(unsold, limit_of(line) - bought))) * line.size
+    if at > now or queue_length(item) == 0 then
+      counted = counted + math.max(0, math.min(line.quantity, free, limit_of(line) - bought)) * line.size
+    end
   end
   local minimum = math.min(arrival.minimum, possible)
   return counted < minimum and answer(arrival, nil, 'BELOW_MINIMUM', minimum)
@@ -314,10 +311,6 @@ local function give_places(arrival, own, granted, to_queue)
   last_arrival = math.max(last_arrival, now)
   for i, grant in ipairs(granted) do
     admissions[i] = new_admission(arrival, own, grant.line, grant.units)
-    set(of(grant.line.item, 'takenAt'), admissions[i].arrived)
-    if arrival.minimum ~= '0' then
-      set(of(grant.line.item, 'takenBy'), person)
-    end
   end
   if #granted > 0 then
     admit(person, admissions)

@@ -18,9 +18,6 @@ for i = 1, #ARGV, 12 do
     save_answer(person, admission)
     add(of(item, admission.state == 'S' and 'sold' or 'held'), quantity - given_back)
     add(of(item, 'free'), given_back - quantity)
-    if admission.admitted == admission.arrived then
-      set(of(item, 'takenAt'), admission.admitted)
-    end
     if given_back > 0 then
       redis.call('HSET', ENDED, admission.ticket .. '|back', given_back)
     end
