@@ -12901,6 +12901,7 @@ components:
           - ADDRESS_CHANGED
           - CONTENTS_CHANGED
           - SHIPPING_STOPPED
+          - OWN_ORDER
         row:
           type: integer
           format: int32

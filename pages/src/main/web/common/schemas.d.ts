@@ -1880,7 +1880,7 @@ export interface components {
             order: string;
             orderId?: string;
             orderStatus?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
-            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED" | "SHIPPING_STOPPED";
+            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED" | "SHIPPING_STOPPED" | "OWN_ORDER";
             row: number;
             trackingNumber: string;
         };

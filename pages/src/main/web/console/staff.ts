@@ -1,3 +1,4 @@
+import type { Order } from "../common/api";
 import type { Member, Role } from "../common/member";
 import { createStore } from "../common/store";
 
@@ -83,3 +84,6 @@ export const has = (...roles: Role[]) => {
 };
 
 export const may = (area: Area) => has(...NEEDS[area]);
+
+/** Only administrators may handle their own orders. The API leaves the customer out of these. */
+export const isBarredFrom = (order: Order) => !has("ADMIN") && !order.customerId;

@@ -10,7 +10,7 @@ import { Fact } from "../Fact";
 import { Runbook } from "../Runbook";
 import { Since } from "../Since";
 import { Section } from "../Section";
-import { may } from "../staff";
+import { isBarredFrom, may } from "../staff";
 import { text } from "../text";
 import { Bill } from "./Bill";
 import { Destination } from "./Destination";
@@ -92,7 +92,11 @@ export function OrderPage({ id }: { id: string }) {
       }
     >
       {order.data.hold && <ShortNotice orderId={id} />}
-      <OrderActions order={order.data} withdrawals={withdrawals} reload={reload} />
+      {isBarredFrom(order.data) ? (
+        <p class="notice">{text.problems.OWN_ORDER}</p>
+      ) : (
+        <OrderActions order={order.data} withdrawals={withdrawals} reload={reload} />
+      )}
       {hasEnded(order.data) && (!it || it.state === "ORDER_CANCELED") && (
         <p class="soft">{text.orderEnded}</p>
       )}

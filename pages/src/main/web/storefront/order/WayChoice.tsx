@@ -3,6 +3,7 @@ import type { WayToPay } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { duration, money, secondsOf } from "../../common/format";
+import { member } from "../../common/member";
 import { repeatWhileAway } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { shop } from "../../common/shop";
@@ -74,6 +75,7 @@ function ChooseButton({
 }: WayProps & { way: Exclude<WayToPay, "PROVIDER"> }) {
   const { isBusy, problem, run } = useAction();
   const age = useAgeConfirmation(!order.confirmedAge);
+  const isUnconfirmed = member.use()?.emailConfirmed === false && !order.directPayment;
   const choose = () => {
     if (form.current && !form.current.reportValidity()) return;
     const confirmed = age.confirm();
@@ -92,6 +94,7 @@ function ChooseButton({
   };
   return (
     <>
+      {isUnconfirmed && !problem && <p class="notice">{text.needsConfirmation}</p>}
       {age.field}
       <button class="button primary large" type="button" aria-disabled={isBusy} onClick={choose}>
         {text.choose[way]({ amount: money(total) })}

@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.FulfilmentController.NewShipment;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.OrderBatch;
@@ -41,6 +42,7 @@ class ShipmentImportController {
 
     private final OrderList list;
     private final OrderBatches batches;
+    private final SeparationOfDuties duties;
     private final Carriers carriers;
     private final ColumnChoices choices;
     private final Clock clock;
@@ -48,11 +50,13 @@ class ShipmentImportController {
     ShipmentImportController(
             OrderList list,
             OrderBatches batches,
+            SeparationOfDuties duties,
             Carriers carriers,
             ColumnChoices choices,
             Clock clock) {
         this.list = list;
         this.batches = batches;
+        this.duties = duties;
         this.carriers = carriers;
         this.choices = choices;
         this.clock = clock;
@@ -159,6 +163,9 @@ class ShipmentImportController {
     private Result ship(
             LockedOrder locked, String carrier, List<String> numbers, UsedNumbers used) {
         var order = locked.order();
+        if (duties.barsCallerFrom(order.customerId())) {
+            return Result.OWN_ORDER;
+        }
         var before = order.handover().shipment();
         var known = before == null ? List.<String>of() : before.trackingNumbers();
         var added = numbers.stream().filter(it -> !isAmong(known, it)).toList();
@@ -268,6 +275,8 @@ class ShipmentImportController {
         ADDRESS_CHANGED,
         CONTENTS_CHANGED,
         /// No order leaves the shop until the audit after a rewind has run.
-        SHIPPING_STOPPED
+        SHIPPING_STOPPED,
+        /// Only administrators may ship their own orders.
+        OWN_ORDER
     }
 }

@@ -54,6 +54,7 @@ public class OrderBatches {
     private final Supplier<List<OrderBatchListener>> listeners;
     private final Supplier<OrderSettings> settings;
     private final ShopCalendar calendar;
+    private final SeparationOfDuties duties;
     private final FreshIds ids;
     private final Clock clock;
 
@@ -70,6 +71,7 @@ public class OrderBatches {
             ObjectProvider<OrderBatchListener> listeners,
             Supplier<OrderSettings> settings,
             ShopCalendar calendar,
+            SeparationOfDuties duties,
             FreshIds ids,
             Clock clock) {
         this.shippingStop = shippingStop;
@@ -86,6 +88,7 @@ public class OrderBatches {
         this.listeners = SingletonSupplier.of(() -> listeners.stream().toList());
         this.settings = settings;
         this.calendar = calendar;
+        this.duties = duties;
         this.ids = ids;
         this.clock = clock;
     }
@@ -94,18 +97,35 @@ public class OrderBatches {
         changeAll(Set.of(), batch -> placed.forEach(batch::place));
     }
 
+    /// Changes an order for staff or for the shop itself. [SeparationOfDuties] can refuse the
+    /// request.
+    ///
     /// @return empty if there is no such order
     public <R> Optional<R> change(OrderId id, Function<LockedOrder, R> rule) {
-        return change(id, _ -> true, rule);
+        return change(
+                id,
+                _ -> true,
+                it -> {
+                    duties.checkCallOfStaff(it.order().customerId());
+                    return rule.apply(it);
+                });
     }
 
+    /// Changes an order in a call that its customer can make. The rule has to treat a member of
+    /// staff who owns the order as a customer. [SeparationOfDuties] can refuse the request of an
+    /// API key.
+    ///
     /// @param isAllowed whether the caller may change this order
     /// @return empty if there is no such order, or the caller may not change it
     public <R> Optional<R> change(
             OrderId id, Predicate<Order> isAllowed, Function<LockedOrder, R> rule) {
         return decide(
                 orders.lock(Set.of(id)),
-                batch -> batch.find(id).filter(it -> isAllowed.test(it.order())).map(rule));
+                batch -> {
+                    var locked = batch.find(id).filter(it -> isAllowed.test(it.order()));
+                    locked.ifPresent(it -> duties.checkSharedCall(it.order().customerId()));
+                    return locked.map(rule);
+                });
     }
 
     /// Unknown ids are left out of the batch.

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The members of the shop, as staff may see them. Only user-service stores their addresses.
@@ -17,6 +18,9 @@ public interface Members {
 
     /// Former customers are left out.
     List<Member> withIds(Collection<CustomerId> ids, String authorization);
+
+    /// Finds one member. Unlike the other lookups, this one is also open to the role CELLAR.
+    Optional<Member> withId(CustomerId id, String authorization);
 
     /// Returns the members of [#withIds] in a new map, which the caller may change.
     default Map<CustomerId, Member> byId(Collection<CustomerId> ids, String authorization) {

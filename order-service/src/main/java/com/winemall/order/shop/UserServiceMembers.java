@@ -10,10 +10,12 @@ import com.winemall.starter.calls.api.DirectoryApi.Only;
 import com.winemall.starter.calls.api.MemberLookupApi;
 import com.winemall.starter.calls.api.MemberLookupApi.Lookup;
 import com.winemall.starter.calls.api.Profile;
+import com.winemall.starter.calls.api.ProfileApi;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
 /// Looks members up in user-service, with the operator's token. Only requests of staff use it, so
@@ -49,6 +52,18 @@ class UserServiceMembers implements Members, MemberDirectory {
     @Override
     public List<Member> withIds(Collection<CustomerId> ids, String authorization) {
         return ask(uuids(ids), some -> new Lookup(null, some), authorization);
+    }
+
+    @Override
+    public Optional<Member> withId(CustomerId id, String authorization) {
+        var users = clients.withToken(ProfileApi.class, ShopService.USERS, authorization);
+        return call(() -> {
+            try {
+                return Optional.of(member(users.profile(id.value())));
+            } catch (HttpClientErrorException.NotFound _) {
+                return Optional.empty();
+            }
+        });
     }
 
     @Override

@@ -24,8 +24,10 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.sales.KnownMembers;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -175,7 +177,8 @@ class DirectPaymentIT {
     }
 
     @Test
-    void a_part_of_a_transfer_is_a_task_once_its_order_has_ended() {
+    void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(@Autowired KnownMembers members) {
+        members.add(shop.customer.id(), "Kim", true);
         var order = shop.accepted();
         choose(order, "TRANSFER", shop.newCustomer()).expect(404);
         chosen(order, "TRANSFER", shop.newStaff("SUPPORT"));
@@ -193,6 +196,37 @@ class DirectPaymentIT {
 
         staff.delete("/api/orders/" + order + "/money-entries/" + id).expect(200);
         assertThat(listed("SURPLUS")).doesNotContain(order.toString());
+    }
+
+    @Test
+    void no_call_holds_bottles_for_longer_until_the_address_is_confirmed(
+            @Autowired KnownMembers members) {
+        var order = shop.accepted();
+        var dueAt = shop.get(order).time("paymentDueAt");
+        var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));
+        members.add(unconfirmed.id(), "Kim", false);
+        var later = "{\"until\":\"%s\"}".formatted(dueAt.plusSeconds(3_600));
+
+        choose(order, "AT_PICKUP", unconfirmed).assertProblem(403, "EMAIL_NOT_CONFIRMED");
+        choose(order, "TRANSFER", unconfirmed).assertProblem(403, "EMAIL_NOT_CONFIRMED");
+        unconfirmed.post(order, "payment-extensions").assertProblem(403, "EMAIL_NOT_CONFIRMED");
+        choose(order, "TRANSFER", shop.admin).assertProblem(409, "CUSTOMER_NOT_CONFIRMED");
+        staff.put("/api/orders/" + order + "/deadline", later)
+                .assertProblem(409, "CUSTOMER_NOT_CONFIRMED");
+
+        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(dueAt);
+        chosen(order, "AT_PICKUP", shop.customer);
+    }
+
+    /// Version 1.0.0 has made such orders.
+    @Test
+    void an_unconfirmed_customer_who_has_the_longer_hold_can_still_change_the_way() {
+        var order = shop.accepted();
+        var dueAt = chosen(order, "AT_PICKUP", shop.customer).time("paymentDueAt");
+        var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));
+
+        assertThat(choose(order, "TRANSFER", unconfirmed).expect(200).time("paymentDueAt"))
+                .isEqualTo(dueAt);
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.winemall.starter.calls.api.DirectoryApi.Only;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -82,6 +83,11 @@ public final class KnownMembers implements Members, MemberDirectory {
         Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         wanted.addAll(emails);
         return members.stream().filter(it -> wanted.contains(it.email())).toList();
+    }
+
+    @Override
+    public Optional<Member> withId(CustomerId id, String authorization) {
+        return withIds(List.of(id), authorization).stream().findAny();
     }
 
     @Override

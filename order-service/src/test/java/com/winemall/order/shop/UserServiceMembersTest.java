@@ -77,6 +77,17 @@ class UserServiceMembersTest {
     }
 
     @Test
+    void only_a_404_means_that_one_member_is_unknown() {
+        var id = new CustomerId(UUID.randomUUID());
+        users.answer("GET /api/users/" + id, 404, "{}");
+        users.answer("GET /api/users/" + id, 500, "{}");
+
+        assertThat(members.withId(id, "Bearer x")).isEmpty();
+        assertThatThrownBy(() -> members.withId(id, "Bearer x"))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
     void an_outage_does_not_make_customers_unknown() {
         users.answer(LOOKUP, 503, "{}");
 

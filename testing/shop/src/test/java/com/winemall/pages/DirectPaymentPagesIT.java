@@ -81,6 +81,40 @@ class DirectPaymentPagesIT extends ShoppingTest {
     }
 
     @Test
+    void customer_and_staff_are_told_that_a_longer_hold_needs_a_confirmed_address() {
+        var login = signUp(shop);
+        var order = unpaidOrder(shop.shopper(login.email(), login.password()));
+        // The page renews its token after the refusal, which needs a refresh token.
+        logInWithForm(login);
+        open(order);
+
+        page.getByLabel("By bank transfer").check();
+        assertThat(page.getByText("only for a confirmed email address")).isVisible();
+        page.getByLabel("old enough to buy alcohol").check();
+        button("Pay 450,000 won by transfer").click();
+        assertThat(page.getByText("Please confirm your email address first")).isVisible();
+
+        openAs("CELLAR", "/console" + pageOf(order));
+        var form = Console.openAction(page, "Give more time to pay");
+        form.locator("button").click();
+        assertThat(form).containsText("This customer has not confirmed their email address");
+    }
+
+    @Test
+    void a_member_of_the_cellar_is_told_to_leave_an_own_order_to_a_colleague() {
+        var clerk = newStaff("CELLAR");
+        var order = unpaidOrder(shop.shopper(clerk.email(), clerk.password()));
+        clerk.put(order.path() + "/way-to-pay", Map.of("way", "TRANSFER", "fulfilment", PICKUP))
+                .expect(200);
+        logIn(clerk);
+
+        open("/console" + pageOf(order));
+
+        assertThat(page.getByText("This is your own order.")).isVisible();
+        assertThat(button("Record a payment")).hasCount(0);
+    }
+
+    @Test
     void staff_take_the_money_and_hand_over_in_one_step_that_counts_once_if_it_is_repeated() {
         var order = unpaid("AT_PICKUP");
         // The shop records the money, and cannot confirm the bottles in time.

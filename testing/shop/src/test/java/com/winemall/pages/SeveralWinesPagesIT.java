@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +95,27 @@ class SeveralWinesPagesIT extends ShoppingTest {
         link("View order").first().click();
         assertThat(page.getByText("has to keep 3 bottles")).isVisible();
         assertThat(page.locator("aside .line button")).hasCount(0);
+    }
+
+    @Test
+    void the_last_bottle_is_sold_alone_only_when_the_others_are_paid() {
+        var release = planOffer(Duration.ZERO, Map.of(), 1, 1, 1, 1, 1, 1);
+        awaitAllWines(release);
+        var holder = shop.newShopper();
+        var plain = IntStream.range(1, 6).mapToObj(it -> units(it, 1)).toList();
+        var entry = holder.login().post(release.path() + "/entries", Map.of("items", plain));
+        var held = holder.orderOf(entry).awaitStatus("NOTPAYED");
+        open(release);
+        choose(1);
+
+        assertThat(page.locator(".offer-bar")).containsText("other customers have yet to pay");
+        button("Order these wines").click();
+        assertThat(page.getByText("fewer bottles than the minimum")).isVisible();
+
+        held.pay();
+        assertThat(page.locator(".offer-bar")).not().containsText("The minimum is");
+        button("Order these wines").click();
+        assertThat(button("Pay 100,000 won")).isVisible();
     }
 
     @Test

@@ -120,14 +120,14 @@ class WithdrawalController {
     @Operation(summary = "Receive returned bottles, and refund them")
     @PostMapping("/api/withdrawals/{id}/receipt")
     Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody Receipt body) {
-        return done(change(id, _ -> true, it -> it.receive(id, body.toReceipt())));
+        return done(byStaff(id, it -> it.receive(id, body.toReceipt())));
     }
 
     /// The customer gets the reason by mail.
     @Operation(summary = "Refuse a return")
     @PostMapping("/api/withdrawals/{id}/refusal")
     Withdrawal refuse(@PathVariable UUID id, @Valid @RequestBody Refusal body) {
-        return done(change(id, _ -> true, it -> it.refuse(id, body.message().strip())));
+        return done(byStaff(id, it -> it.refuse(id, body.message().strip())));
     }
 
     /// The customer keeps the bottles. If staff call this, they refuse the return without giving a
@@ -136,23 +136,26 @@ class WithdrawalController {
     @DeleteMapping("/api/withdrawals/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void end(Caller caller, @PathVariable UUID id) {
+        Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
         done(
-                change(
-                        id,
-                        order -> caller.isStaff() || order.customerId().equals(caller.id()),
-                        it ->
-                                it.order().customerId().equals(caller.id())
-                                        ? it.end(id)
-                                        : it.refuse(id, null)));
+                orderOf(id)
+                        .flatMap(order ->
+                                batches.change(
+                                        order,
+                                        isOwn.or(_ -> caller.isStaff()),
+                                        it ->
+                                                isOwn.test(it.order())
+                                                        ? it.withdrawals().end(id)
+                                                        : it.withdrawals().refuse(id, null))));
     }
 
-    private Optional<Outcome> change(
-            UUID id, Predicate<Order> isAllowed, Function<WithdrawalRules, Outcome> rule) {
-        return withdrawals
-                .find(id)
-                .flatMap(found ->
-                        batches.change(
-                                found.orderId(), isAllowed, it -> rule.apply(it.withdrawals())));
+    private Optional<Outcome> byStaff(UUID id, Function<WithdrawalRules, Outcome> rule) {
+        return orderOf(id)
+                .flatMap(order -> batches.change(order, it -> rule.apply(it.withdrawals())));
+    }
+
+    private Optional<OrderId> orderOf(UUID withdrawal) {
+        return withdrawals.find(withdrawal).map(Withdrawal::orderId);
     }
 
     private static Withdrawal done(Optional<Outcome> outcome) {

@@ -3,7 +3,10 @@ package com.winemall.order.orders.extension;
 import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.ExtensionRules.Outcome;
+import com.winemall.order.orders.web.LongHolds;
+import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
@@ -26,25 +29,33 @@ import org.springframework.web.bind.annotation.RestController;
 class PaymentExtensionController {
 
     private final ExtendPaymentHandler extending;
+    private final Orders orders;
+    private final LongHolds longHolds;
 
-    PaymentExtensionController(ExtendPaymentHandler extending) {
+    PaymentExtensionController(ExtendPaymentHandler extending, Orders orders, LongHolds longHolds) {
         this.extending = extending;
+        this.orders = orders;
+        this.longHolds = longHolds;
     }
 
     /// Moves the payment deadline by one payment window, up to ten times, while no other order is
-    /// queued for the wine.
+    /// queued for the wine. The customer's e-mail address has to be confirmed.
     @Operation(summary = "Ask for more time to pay")
     @PostMapping("/api/orders/{id}/payment-extensions")
     OrderView extend(Caller caller, @PathVariable UUID id) {
+        longHolds.requireConfirmedAddress(OrderAccess.asCustomer(orders, caller, id), caller);
         return answer(id, extending.handle(new OrderId(id), caller.id()), caller);
     }
 
     /// Moves the deadline to pay an order that is NOTPAYED, or to collect one that is READY. It
-    /// does not matter whether other customers wait for the wine.
+    /// does not matter whether other customers wait for the wine. More time to pay needs a customer
+    /// whose e-mail address is confirmed.
     @Operation(summary = "Give a customer more time to pay or to collect")
     @PutMapping("/api/orders/{id}/deadline")
     OrderView moveDeadline(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewDeadline body) {
+        longHolds.requireConfirmedAddress(
+                OrderAccess.asCustomerOrStaff(orders, caller, id), caller);
         return answer(
                 id,
                 extending.extendTo(new OrderId(id), body.until().truncatedTo(ChronoUnit.SECONDS)),

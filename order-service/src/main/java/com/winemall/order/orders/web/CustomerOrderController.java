@@ -3,6 +3,7 @@ package com.winemall.order.orders.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.age.AgeCheck;
@@ -38,12 +39,19 @@ class CustomerOrderController {
     private final NewOrders newOrders;
     private final Orders orders;
     private final Members members;
+    private final SeparationOfDuties duties;
     private final AgeCheck age;
 
-    CustomerOrderController(NewOrders newOrders, Orders orders, Members members, AgeCheck age) {
+    CustomerOrderController(
+            NewOrders newOrders,
+            Orders orders,
+            Members members,
+            SeparationOfDuties duties,
+            AgeCheck age) {
         this.newOrders = newOrders;
         this.orders = orders;
         this.members = members;
+        this.duties = duties;
         this.age = age;
     }
 
@@ -79,6 +87,7 @@ class CustomerOrderController {
                     "termsVersion", "must be absent: the customer accepts the terms when paying");
         }
         var customer = new CustomerId(id);
+        duties.checkCallOfStaff(customer);
         requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
         var order = newOrders.of(body, customer, new Order.Staff(staff.id(), staff.name()));
         var accepted =

@@ -30,6 +30,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -46,6 +47,7 @@ class DirectPaymentController {
     private final AnswerTimeouts timeouts;
     private final OfferedWays offered;
     private final OrderLimits limits;
+    private final LongHolds longHolds;
     private final TermsVersions termsVersions;
     private final RewindGate rewinds;
     private final PayerListener payers;
@@ -59,6 +61,7 @@ class DirectPaymentController {
             AnswerTimeouts timeouts,
             OfferedWays offered,
             OrderLimits limits,
+            LongHolds longHolds,
             TermsVersions termsVersions,
             RewindGate rewinds,
             PayerListener payers,
@@ -70,6 +73,7 @@ class DirectPaymentController {
         this.timeouts = timeouts;
         this.offered = offered;
         this.limits = limits;
+        this.longHolds = longHolds;
         this.termsVersions = termsVersions;
         this.rewinds = rewinds;
         this.payers = payers;
@@ -79,17 +83,18 @@ class DirectPaymentController {
 
     /// The order stays NOTPAYED, and its bottles are kept until its new deadline. Choosing again
     /// does not move that deadline. Support can choose for a customer, whatever that customer's
-    /// groups and limits are.
+    /// groups and limits are. The customer's e-mail address has to be confirmed.
     @Operation(summary = "Choose to pay at pick-up or by transfer")
     @PutMapping("/api/orders/{id}/way-to-pay")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody WayChoice body) {
         rewinds.requireSelling();
         var choice = choiceOf(body);
+        Predicate<Order> mayChoose = it -> isOwn(it, caller) || caller.has(Role.SUPPORT);
+        orders.find(new OrderId(id))
+                .filter(mayChoose.and(it -> it.directPayment() == null))
+                .ifPresent(it -> longHolds.requireConfirmedAddress(it, caller));
         var order =
-                batches.change(
-                                new OrderId(id),
-                                it -> isOwn(it, caller) || caller.has(Role.SUPPORT),
-                                it -> apply(it, choice, caller))
+                batches.change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
                         .orElseThrow(() -> OrderProblem.notFound(id));
         if (isOwn(order, caller)) {
             payers.paying(order, caller.mailbox());

@@ -13,6 +13,13 @@ public interface OrderProblem {
 
     Problem ORDER_NOT_FOUND = new Problem("ORDER_NOT_FOUND", 404, "Order not found");
     Problem CUSTOMER_NOT_FOUND = new Problem("CUSTOMER_NOT_FOUND", 404, "Customer not found");
+    Problem CUSTOMER_NOT_CONFIRMED =
+            new Problem(
+                    "CUSTOMER_NOT_CONFIRMED",
+                    409,
+                    "The customer's e-mail address is not confirmed");
+    Problem OWN_ORDER =
+            new Problem("OWN_ORDER", 403, "Only administrators may handle their own orders");
     Problem NOT_CANCELLABLE = new Problem("NOT_CANCELLABLE", 409, "The order cannot be cancelled");
     Problem PAYMENT_DECLINED = new Problem("PAYMENT_DECLINED", 402, "The payment was declined");
     Problem PAYMENT_ACTION_REQUIRED =

@@ -537,6 +537,7 @@ class DirectPaymentRulesTest {
                         null,
                         null,
                         null,
-                        Set.of()));
+                        Set.of(),
+                        null));
     }
 }

@@ -21,7 +21,12 @@ class CustomerOrderControllerTest {
         var members = new KnownMembers();
         var customer = members.add("Kim", true).id().value();
         var controller =
-                new CustomerOrderController(null, null, members, new AgeCheck(() -> adultCheck));
+                new CustomerOrderController(
+                        null,
+                        null,
+                        members,
+                        new TokenSeparationOfDuties(),
+                        new AgeCheck(() -> adultCheck));
         var body =
                 new NewOrder(
                         List.of(new NewOrder.Line(UUID.randomUUID(), 1, null)),

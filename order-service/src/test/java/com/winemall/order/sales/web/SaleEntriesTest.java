@@ -46,7 +46,8 @@ class SaleEntriesTest {
                         AccountPeriod.UNLIMITED,
                         null,
                         null,
-                        Set.of());
+                        Set.of(),
+                        null);
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> entries.check(UUID.randomUUID(), caller, null, null, null, null))

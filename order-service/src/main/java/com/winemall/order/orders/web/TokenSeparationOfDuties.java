@@ -1,0 +1,37 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.SeparationOfDuties;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.Role;
+import org.springframework.stereotype.Component;
+
+/// Knows the caller from the access token of the request.
+@Component
+class TokenSeparationOfDuties implements SeparationOfDuties {
+
+    @Override
+    public boolean barsCallerFrom(CustomerId customer) {
+        return Caller.currentStaff()
+                .filter(it -> !it.has(Role.ADMIN))
+                .filter(it -> customer.equals(it.id()) || customer.equals(it.creator()))
+                .isPresent();
+    }
+
+    @Override
+    public void checkCallOfStaff(CustomerId customer) {
+        if (barsCallerFrom(customer)) {
+            throw new ProblemException(
+                    OrderProblem.OWN_ORDER,
+                    "The order belongs to you, or to the creator of this API key. Ask a colleague or an administrator");
+        }
+    }
+
+    @Override
+    public void checkSharedCall(CustomerId customer) {
+        if (Caller.currentStaff().filter(it -> !customer.equals(it.id())).isPresent()) {
+            checkCallOfStaff(customer);
+        }
+    }
+}
