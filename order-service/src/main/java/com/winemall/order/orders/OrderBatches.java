@@ -112,8 +112,7 @@ public class OrderBatches {
     }
 
     /// Changes an order in a call that its customer can make. The rule has to treat a member of
-    /// staff who owns the order as a customer. [SeparationOfDuties] can refuse the request of an
-    /// API key.
+    /// staff who owns the order as a customer.
     ///
     /// @param isAllowed whether the caller may change this order
     /// @return empty if there is no such order, or the caller may not change it
@@ -121,11 +120,7 @@ public class OrderBatches {
             OrderId id, Predicate<Order> isAllowed, Function<LockedOrder, R> rule) {
         return decide(
                 orders.lock(Set.of(id)),
-                batch -> {
-                    var locked = batch.find(id).filter(it -> isAllowed.test(it.order()));
-                    locked.ifPresent(it -> duties.checkSharedCall(it.order().customerId()));
-                    return locked.map(rule);
-                });
+                batch -> batch.find(id).filter(it -> isAllowed.test(it.order())).map(rule));
     }
 
     /// Unknown ids are left out of the batch.

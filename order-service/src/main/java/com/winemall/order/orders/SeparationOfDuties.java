@@ -3,8 +3,8 @@ package com.winemall.order.orders;
 import com.winemall.contracts.CustomerId;
 
 /// Only administrators may act as staff on their own orders. Other staff could otherwise record
-/// money that they have not paid, refund themselves, or hand themselves bottles. An API key is no
-/// administrator, and the orders of its creator count as its own.
+/// money that they have not paid, refund themselves, or hand themselves bottles. An API key has no
+/// orders of its own, and only an administrator can create one.
 ///
 /// [OrderBatches#change] applies this rule, so a new call of staff needs no code for it. The caller
 /// is that of this thread's request; timers and consumers have none, and are never refused.
@@ -15,8 +15,4 @@ public interface SeparationOfDuties {
 
     /// Checks a call that only staff can make, and throws the problem `OWN_ORDER` to refuse it.
     void checkCallOfStaff(CustomerId customer);
-
-    /// Checks a call that customers can make, too. Such a call gives a member of staff only a
-    /// customer's rights over an own order, so only the key of that member is refused.
-    void checkSharedCall(CustomerId customer);
 }

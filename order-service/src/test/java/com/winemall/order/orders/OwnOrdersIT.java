@@ -4,7 +4,6 @@ import static com.winemall.order.Shop.ALMAVIVA;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.order.Answer;
@@ -28,50 +27,42 @@ class OwnOrdersIT {
     @AutoClose private final Shop shop;
     private final Client cellar;
     private final Client support;
-    private final Client key;
 
     OwnOrdersIT(@LocalServerPort int port) {
         shop = new Shop(port);
         var customer = shop.customer;
         cellar = customer.withToken(TestTokens.staff(customer.id(), "CELLAR"));
         support = customer.withToken(TestTokens.staff(customer.id(), "SUPPORT"));
-        key = keyOf(customer.id());
     }
 
     @Test
-    void staff_and_their_keys_neither_record_money_for_an_own_order_nor_keep_it_for_longer() {
+    void staff_neither_record_money_for_an_own_order_nor_keep_it_for_longer() {
         var order = shop.accepted();
         var id = UUID.randomUUID();
         var cash = "\"id\":\"%s\",\"means\":\"CASH\",\"amount\":%d".formatted(id, Shop.TOTAL);
         var handOver = "{\"code\":\"1\",\"identityChecked\":true,\"payment\":{%s}}".formatted(cash);
         var until = "{\"until\":\"%s\"}".formatted(TestClock.now().plusSeconds(3_600));
 
-        for (var caller : List.of(cellar, key)) {
-            assertRefused(
-                    caller.post(
-                            order, "money-entries", "{%s,\"kind\":\"RECEIVED\"}".formatted(cash)),
-                    caller.delete("/api/orders/" + order + "/money-entries/" + id),
-                    caller.post(order, "collection", handOver));
-        }
+        assertRefused(
+                cellar.post(order, "money-entries", "{%s,\"kind\":\"RECEIVED\"}".formatted(cash)),
+                cellar.delete("/api/orders/" + order + "/money-entries/" + id),
+                cellar.post(order, "collection", handOver));
         assertRefused(
                 cellar.put("/api/orders/" + order + "/deadline", until),
-                support.post("/api/customers/" + support.id() + "/orders", ONE_BOTTLE),
-                key.post("/api/customers/" + support.id() + "/orders", ONE_BOTTLE));
+                support.post("/api/customers/" + support.id() + "/orders", ONE_BOTTLE));
         assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
     }
 
     @Test
-    void staff_and_their_keys_do_not_let_an_own_order_leave_the_shop() {
+    void staff_do_not_let_an_own_order_leave_the_shop() {
         var order = shop.paid();
 
-        for (var caller : List.of(cellar, key)) {
-            assertRefused(
-                    caller.post(order, "packing"),
-                    caller.post(order, "readiness"),
-                    caller.post(order, "collection", "{\"code\":\"1\",\"identityChecked\":true}"),
-                    caller.post(order, "shipment", Shop.PARCEL));
-            assertThat(importParcel(caller, order)).isEqualTo("OWN_ORDER");
-        }
+        assertRefused(
+                cellar.post(order, "packing"),
+                cellar.post(order, "readiness"),
+                cellar.post(order, "collection", "{\"code\":\"1\",\"identityChecked\":true}"),
+                cellar.post(order, "shipment", Shop.PARCEL));
+        assertThat(importParcel(cellar, order)).isEqualTo("OWN_ORDER");
         assertRefused(
                 support.post(order, "clearance"),
                 support.post(
@@ -83,29 +74,25 @@ class OwnOrdersIT {
     }
 
     @Test
-    void staff_and_their_keys_neither_refund_nor_replace_an_own_order() {
+    void staff_neither_refund_nor_replace_an_own_order() {
         var order = shop.delivered();
         var bottle = "{\"productId\":\"%s\",\"quantity\":1}".formatted(ALMAVIVA);
         var withdrawal =
                 "/api/withdrawals/"
                         + support.post(order, "withdrawals", bottle).expect(201).text("id");
 
-        for (var caller : List.of(support, key)) {
-            assertRefused(
-                    caller.post(order, "refunds", Shop.refundOf(Shop.TOTAL - 1_000)),
-                    caller.post(order, "replacements", ONE_BOTTLE),
-                    caller.post(withdrawal + "/receipt", "{\"restock\":true}"));
-        }
+        assertRefused(
+                support.post(order, "refunds", Shop.refundOf(Shop.TOTAL - 1_000)),
+                support.post(order, "replacements", ONE_BOTTLE),
+                support.post(withdrawal + "/receipt", "{\"restock\":true}"));
 
         assertThat(shop.get(order, "/refunds").body()).isEmpty();
         support.delete(withdrawal).expect(204);
     }
 
     @Test
-    void staff_keep_the_rights_of_a_customer_which_their_keys_do_not_have() {
+    void staff_keep_the_rights_of_a_customer() {
         var order = shop.pay(shop.accepted(), support);
-
-        assertRefused(key.post(order, "cancellation"));
 
         assertThat(support.post(order, "cancellation").expect(202).text("reason"))
                 .isEqualTo("CUSTOMER_REQUEST");
@@ -113,21 +100,16 @@ class OwnOrdersIT {
     }
 
     @Test
-    void an_administrator_a_colleague_and_the_key_of_a_colleague_can_handle_the_order() {
+    void an_administrator_a_colleague_and_an_api_key_can_handle_the_order() {
         var order = shop.delivered();
         var administrator = support.withToken(TestTokens.admin(support.id()));
+        var key = Client.newPerson(support.port(), id -> TestTokens.apiKey(id, "SUPPORT"));
 
-        for (var caller :
-                List.of(administrator, shop.newStaff("SUPPORT"), keyOf(shop.admin.id()))) {
+        for (var caller : List.of(administrator, shop.newStaff("SUPPORT"), key)) {
             caller.post(order, "refunds", Shop.refundOf(1_000)).expect(201);
         }
 
         shop.awaitRefunds(order, "REFUNDED", "REFUNDED", "REFUNDED");
-    }
-
-    private Client keyOf(CustomerId creator) {
-        return Client.newPerson(
-                shop.customer.port(), id -> TestTokens.apiKeyOf(creator, id, "CELLAR", "SUPPORT"));
     }
 
     private static String importParcel(Client caller, OrderId order) {

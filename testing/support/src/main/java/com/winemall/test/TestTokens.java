@@ -76,13 +76,6 @@ public final class TestTokens {
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim("name", "Till (API)").build());
     }
 
-    /// Of an API key that this member has made.
-    public static String apiKeyOf(CustomerId creator, CustomerId id, String... roles) {
-        var claims = claims(id, List.of(roles), TestClock.now().plus(LIFETIME));
-        return signed(
-                KEY, new JWTClaimsSet.Builder(claims).claim("creator", creator.toString()).build());
-    }
-
     /// Of a member who has not confirmed the e-mail address.
     public static String unconfirmed(CustomerId id) {
         return customerWith(id, "email_verified", false);

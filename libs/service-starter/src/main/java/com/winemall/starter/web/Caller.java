@@ -29,7 +29,6 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 /// @param mailbox an opaque value that is the same for e-mail addresses that probably reach the
 ///   same mailbox; null if the token does not have it
 /// @param groups the merchant's groups that the caller was in when the token was issued
-/// @param creator the member who made the API key; null if the token does not say
 public record Caller(
         CustomerId id,
         String name,
@@ -40,14 +39,10 @@ public record Caller(
         AccountPeriod period,
         @Nullable Instant confirmedAt,
         @Nullable String mailbox,
-        Set<CustomerGroupId> groups,
-        @Nullable CustomerId creator) {
+        Set<CustomerGroupId> groups) {
 
     /// The claim with the ids of the member's groups. It is absent if there are none.
     public static final String GROUPS_CLAIM = "groups";
-
-    /// The claim of an API key's token with the id of the member who made the key.
-    public static final String CREATOR_CLAIM = "creator";
 
     public Caller {
         roles = Set.copyOf(roles);
@@ -119,7 +114,6 @@ public record Caller(
     public static Caller of(Jwt token) {
         var subject = Objects.requireNonNull(token.getSubject(), "access token without a subject");
         var name = token.getClaimAsString("name");
-        var creator = token.getClaimAsString(CREATOR_CLAIM);
         return new Caller(
                 new CustomerId(UUID.fromString(subject)),
                 name == null ? subject : name,
@@ -133,8 +127,7 @@ public record Caller(
                         token.getClaimAsInstant(AccountPeriod.UNTIL)),
                 token.getClaimAsInstant("confirmed_at"),
                 token.getClaimAsString("mailbox"),
-                groupsOf(token),
-                creator == null ? null : new CustomerId(UUID.fromString(creator)));
+                groupsOf(token));
     }
 
     private static Set<CustomerGroupId> groupsOf(Jwt token) {

@@ -15,7 +15,7 @@ class TokenSeparationOfDuties implements SeparationOfDuties {
     public boolean barsCallerFrom(CustomerId customer) {
         return Caller.currentStaff()
                 .filter(it -> !it.has(Role.ADMIN))
-                .filter(it -> customer.equals(it.id()) || customer.equals(it.creator()))
+                .filter(it -> customer.equals(it.id()))
                 .isPresent();
     }
 
@@ -24,14 +24,7 @@ class TokenSeparationOfDuties implements SeparationOfDuties {
         if (barsCallerFrom(customer)) {
             throw new ProblemException(
                     OrderProblem.OWN_ORDER,
-                    "The order belongs to you, or to the creator of this API key. Ask a colleague or an administrator");
-        }
-    }
-
-    @Override
-    public void checkSharedCall(CustomerId customer) {
-        if (Caller.currentStaff().filter(it -> !customer.equals(it.id())).isPresent()) {
-            checkCallOfStaff(customer);
+                    "The order belongs to you; ask a colleague or an administrator");
         }
     }
 }

@@ -537,7 +537,6 @@ class DirectPaymentRulesTest {
                         null,
                         null,
                         null,
-                        Set.of(),
-                        null));
+                        Set.of()));
     }
 }

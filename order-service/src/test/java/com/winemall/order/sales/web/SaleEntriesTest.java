@@ -46,8 +46,7 @@ class SaleEntriesTest {
                         AccountPeriod.UNLIMITED,
                         null,
                         null,
-                        Set.of(),
-                        null);
+                        Set.of());
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> entries.check(UUID.randomUUID(), caller, null, null, null, null))
