@@ -104,6 +104,12 @@ channels:
         $ref: "#/components/messages/AllocationWithdrawn"
       BallotLost:
         $ref: "#/components/messages/BallotLost"
+      BallotWinReduced:
+        $ref: "#/components/messages/BallotWinReduced"
+      BallotEntryExcluded:
+        $ref: "#/components/messages/BallotEntryExcluded"
+      BallotEntryReadmitted:
+        $ref: "#/components/messages/BallotEntryReadmitted"
       WishNotGranted:
         $ref: "#/components/messages/WishNotGranted"
     bindings:
@@ -3142,6 +3148,183 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
+    BallotWinReduced:
+      name: BallotWinReduced
+      description: "The customer's lot has won in the published result of a ballot, but bottles broke or were sold at the counter after the list had closed, and the last places lose them."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotWinReduced
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - getsSome
+          - until
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: "the number of the wine, from 1"
+          eventName:
+            type: string
+          getsSome:
+            type: boolean
+            description: whether the customer has an order for a part of the win
+          until:
+            type: string
+            format: date-time
+            description: a lot without an order gets bottles that come back until then
+          at:
+            type: string
+            format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 1
+            eventName: "12월 배정"
+            getsSome: false
+            until: "2026-01-02T03:30:00Z"
+            at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 1
+            eventName: "12월 배정"
+            getsSome: true
+            until: "2026-01-02T03:30:00Z"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              en: Château Margaux 2015
+              ko: 샤또 마고 2015
+    BallotEntryExcluded:
+      name: BallotEntryExcluded
+      description: "Staff have excluded the customer's entry from a ballot, or have given another reason for that."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotEntryExcluded
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - reason
+          - until
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: '`at` in microseconds since 1970'
+          eventName:
+            type: string
+          reason:
+            type: string
+            description: the words of staff
+          until:
+            type: string
+            format: date-time
+            description: the exclusion can be taken back until then
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 1767323045006007
+            eventName: "12월 배정"
+            reason: Same card
+            until: "2026-01-02T03:30:00Z"
+            at: "2026-01-02T03:04:05.006007Z"
+    BallotEntryReadmitted:
+      name: BallotEntryReadmitted
+      description: Staff have taken the exclusion of the customer's entry back.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotEntryReadmitted
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: '`at` in microseconds since 1970'
+          eventName:
+            type: string
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 1767323045006007
+            eventName: "12월 배정"
+            at: "2026-01-02T03:04:05.006007Z"
     WishNotGranted:
       name: WishNotGranted
       description: An allocation has ended without a unit for the customer's wish.

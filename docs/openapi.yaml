@@ -2905,6 +2905,11 @@ paths:
         schema:
           type: string
           format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewExclusion"
       responses:
         "204":
           description: No Content
@@ -10273,6 +10278,9 @@ components:
         entriesUntil:
           type: string
           format: date-time
+        exclusionsUntil:
+          type: string
+          format: date-time
         listClosedAt:
           type: string
           format: date-time
@@ -10298,6 +10306,7 @@ components:
       - drawAt
       - entries
       - entriesUntil
+      - exclusionsUntil
       - listClosesAt
       - stage
     BankAccount:
@@ -11973,6 +11982,9 @@ components:
     EntryItem:
       type: object
       properties:
+        lost:
+          type: integer
+          format: int32
         orderId:
           type: string
           format: uuid
@@ -12004,6 +12016,8 @@ components:
           format: date-time
         excluded:
           type: boolean
+        exclusionReason:
+          type: string
         items:
           type: array
           items:
@@ -14138,6 +14152,16 @@ components:
       required:
       - productId
       - quantity
+    NewExclusion:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 1
+          pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
+      required:
+      - reason
     NewFulfilment:
       type: object
       properties:

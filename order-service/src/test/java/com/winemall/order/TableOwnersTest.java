@@ -57,6 +57,7 @@ class TableOwnersTest {
                             "won_order",
                             "won_order_change",
                             "sale_entry",
+                            "sale_decision",
                             "order_review",
                             "pool",
                             "pool_item",

@@ -32,7 +32,10 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
+import com.winemall.contracts.order.QueueEvent.BallotEntryExcluded;
+import com.winemall.contracts.order.QueueEvent.BallotEntryReadmitted;
 import com.winemall.contracts.order.QueueEvent.BallotLost;
+import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
@@ -613,6 +616,20 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "titled",
                 new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                new BallotWinReduced(EVENT, CUSTOMER, 1, "12월 배정", false, LATER, AT, null));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new BallotWinReduced(EVENT, CUSTOMER, 1, "12월 배정", true, LATER, AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                new BallotEntryExcluded(
+                        EVENT, CUSTOMER, 1767323045006007L, "12월 배정", "Same card", LATER, AT));
+        add(
+                Topics.ORDER_QUEUES,
+                new BallotEntryReadmitted(EVENT, CUSTOMER, 1767323045006007L, "12월 배정", AT));
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));

@@ -15,6 +15,13 @@ public record OfferedWay(WayToPay way, List<UUID> groupIds) {
         return new OfferedWay(way, List.of());
     }
 
+    /// Returns whether this is the same way as the other, for at least the same customers.
+    public boolean includes(OfferedWay other) {
+        return way == other.way
+                && (groupIds.isEmpty()
+                        || (!other.groupIds.isEmpty() && groupIds.containsAll(other.groupIds)));
+    }
+
     boolean admits(Set<CustomerGroupId> groups) {
         return groupIds.isEmpty() || groups.stream().anyMatch(it -> groupIds.contains(it.value()));
     }

@@ -21,6 +21,9 @@ public enum MailKind {
     ALLOCATION_REMINDER(OfferMail.AllocationReminder.class),
     ALLOCATION_WITHDRAWN(OfferMail.AllocationWithdrawn.class),
     BALLOT_LOST(OfferMail.BallotLost.class),
+    BALLOT_WIN_REDUCED(OfferMail.BallotWinReduced.class),
+    BALLOT_ENTRY_EXCLUDED(OfferMail.BallotEntryExcluded.class),
+    BALLOT_ENTRY_READMITTED(OfferMail.BallotEntryReadmitted.class),
     WISH_NOT_GRANTED(OfferMail.WishNotGranted.class),
     PAYMENT_REMINDER(OrderMail.PaymentReminder.class),
     PAYMENT_INSTRUCTIONS(OrderMail.PaymentInstructions.class),
@@ -107,6 +110,9 @@ public enum MailKind {
                     ALLOCATION_OFFERED,
                     ALLOCATION_WITHDRAWN,
                     BALLOT_LOST,
+                    BALLOT_WIN_REDUCED,
+                    BALLOT_ENTRY_EXCLUDED,
+                    BALLOT_ENTRY_READMITTED,
                     CONSENT_RENEWAL);
 
     /// The kinds that are written even if a later event about their cause was reported first,

@@ -128,5 +128,18 @@ public sealed interface OfferMail extends MailContent {
             String name, String path, Instant until, boolean excluded, @Nullable LocalizedText wine)
             implements AboutOffer {}
 
+    /// @param getsSome whether the customer has an order for a part of the win
+    /// @param until when the last unpaid bottles go to the next lots
+    record BallotWinReduced(
+            String name, String path, boolean getsSome, Instant until, @Nullable LocalizedText wine)
+            implements AboutOffer {}
+
+    /// @param reason the words of staff
+    /// @param until when the list closes, and the exclusion becomes final
+    record BallotEntryExcluded(String name, String path, String reason, Instant until)
+            implements OfferMail {}
+
+    record BallotEntryReadmitted(String name, String path) implements OfferMail {}
+
     record WishNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 }

@@ -87,6 +87,22 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                     it.until(),
                                     it.excluded(),
                                     it.wine());
+                    case QueueEvent.BallotWinReduced it ->
+                            new OfferMail.BallotWinReduced(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.getsSome(),
+                                    it.until(),
+                                    it.wine());
+                    case QueueEvent.BallotEntryExcluded it ->
+                            new OfferMail.BallotEntryExcluded(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.reason(),
+                                    it.until());
+                    case QueueEvent.BallotEntryReadmitted it ->
+                            new OfferMail.BallotEntryReadmitted(
+                                    it.eventName(), "/events/" + it.saleId());
                     case QueueEvent.WishNotGranted it ->
                             new OfferMail.WishNotGranted(it.eventName(), it.wine());
                 },

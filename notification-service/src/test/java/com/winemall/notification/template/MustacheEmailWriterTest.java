@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -416,6 +417,28 @@ class MustacheEmailWriterTest {
             assertThat(WRITER.write(claimed(refusal, recipient(language))).html())
                     .contains("Spring");
         }
+    }
+
+    @Test
+    void an_excluded_entrant_gets_the_reason_and_a_winner_whose_bottle_broke_the_truth() {
+        var until = Instant.parse("2099-03-01T03:00:00Z");
+
+        var texts =
+                Stream.<MailContent>of(
+                                new OfferMail.BallotEntryExcluded(
+                                        "Spring", "/events/1", "Same card", until),
+                                new OfferMail.BallotWinReduced(
+                                        "Spring", "/events/1", false, until, null),
+                                new OfferMail.BallotWinReduced(
+                                        "Spring", "/events/1", true, until, null))
+                        .map(it -> WRITER.write(claimed(it, recipient(Language.ENGLISH))).text())
+                        .toList();
+
+        assertThat(texts.get(0)).contains("Same card", "2099", "/events/1");
+        assertThat(texts.get(1)).contains("is a winner", "keeps its place", "2099");
+        assertThat(texts.get(2))
+                .contains("is a winner", "a part of your win")
+                .doesNotContain("2099");
     }
 
     @ParameterizedTest

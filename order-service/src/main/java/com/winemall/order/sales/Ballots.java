@@ -37,8 +37,12 @@ public interface Ballots {
     /// Inserts or replaces entries of different customers. An exclusion stays.
     void enter(SaleId offer, Collection<Entrant> entrants, Instant now);
 
-    /// @param staff null to take the exclusion back
-    void exclude(SaleId offer, CustomerId customer, @Nullable String staff);
+    /// @param staff the name of the operator
+    /// @return false if the entry is already excluded for this reason
+    boolean exclude(SaleId offer, CustomerId customer, String reason, String staff, Instant now);
+
+    /// @return false if the entry is not excluded
+    boolean readmit(SaleId offer, CustomerId customer);
 
     /// Returns empty for a withdrawn entry.
     Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer);

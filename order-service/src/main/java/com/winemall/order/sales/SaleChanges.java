@@ -24,6 +24,7 @@ import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
@@ -58,6 +59,7 @@ public class SaleChanges implements DueRows {
     private final PackSizes packSizes;
     private final Outbox outbox;
     private final ShopCalendar calendar;
+    private final CurrentSettings settings;
     private final FreshIds ids;
     private final Clock clock;
 
@@ -70,6 +72,7 @@ public class SaleChanges implements DueRows {
             PackSizes packSizes,
             Outbox outbox,
             ShopCalendar calendar,
+            CurrentSettings settings,
             FreshIds ids,
             Clock clock) {
         this.sales = sales;
@@ -80,6 +83,7 @@ public class SaleChanges implements DueRows {
         this.packSizes = packSizes;
         this.outbox = outbox;
         this.calendar = calendar;
+        this.settings = settings;
         this.ids = ids;
         this.clock = clock;
     }
@@ -304,7 +308,8 @@ public class SaleChanges implements DueRows {
                 pools,
                 placing::unitsAllowed,
                 packSizes::of,
-                calendar.closedDays());
+                calendar.closedDays(),
+                settings.get().timesToPay().reservationWindow());
     }
 
     private void place(List<SaleEffects> effects) {

@@ -39,6 +39,8 @@ import tools.jackson.databind.json.JsonMapper;
 @OrderServiceTest
 class BallotIT {
 
+    private static final String REASON = "{\"reason\":\"Same card\"}";
+
     private final JdbcClient jdbc;
     private final HeldBeacon beacon;
     @AutoClose private final Shop shop;
@@ -59,7 +61,7 @@ class BallotIT {
         var both =
                 "{\"items\":[{\"productId\":\"%s\",\"quantity\":1},{\"productId\":\"%s\",\"quantity\":1}]}"
                         .formatted(merchant.wine, second);
-        var ballot = merchant.created(plan().ballot(true));
+        var ballot = merchant.created(plan().ballot(true).withReview());
         var path = "/api/events/" + ballot;
         merchant.change(ballot, both).expect(200);
         shop.customer.post(path + "/entries").assertProblem(409, "EVENT_NOT_OPEN");
@@ -70,9 +72,9 @@ class BallotIT {
         }
         var excluded = shop.customer;
         var exclusion = path + "/exclusions/" + excluded.id();
-        shop.admin.put(exclusion, "").expect(404);
+        shop.admin.put(exclusion, REASON).expect(404);
         excluded.post(path + "/entries", both).expect(202);
-        shop.admin.put(exclusion, "").expect(204);
+        shop.admin.put(exclusion, REASON).expect(204);
         excluded.delete(exclusion).expect(403);
         excluded.delete(path + "/entries/me").expect(204);
         excluded.get(path + "/entries/me").expect(404);
@@ -292,7 +294,9 @@ class BallotIT {
     }
 
     private List<QueueEvent> noticesOf(SaleId ballot) {
-        return notices.messages().stream().filter(it -> it.saleId().equals(ballot)).toList();
+        return notices.messages().stream()
+                .filter(it -> it.saleId().equals(ballot) && it instanceof QueueEvent.BallotLost)
+                .toList();
     }
 
     private void callOff(String path) {

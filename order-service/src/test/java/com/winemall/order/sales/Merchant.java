@@ -101,11 +101,16 @@ final class Merchant implements AutoCloseable {
         awaitAsTimePasses().untilAsserted(() -> assertThat(storedStatus(event)).isEqualTo(status));
     }
 
-    /// Closes this test's events, so that their pools do not slow the next tests down.
+    /// Ends this test's events, so that their pools do not slow the next tests down.
     @Override
     public void close() {
         try (warehouse) {
-            planned.forEach(event -> command(event, "close"));
+            planned.stream()
+                    .filter(event -> command(event, "close").status() == 409)
+                    .forEach(event ->
+                            admin.post(
+                                    "/api/events/" + event + "/cancellation",
+                                    "{\"message\":\"The test is over.\"}"));
         }
     }
 }

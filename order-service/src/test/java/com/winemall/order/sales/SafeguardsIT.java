@@ -82,7 +82,7 @@ class SafeguardsIT {
 
         assertThat(receipts).hasSizeBetween(3, 4);
         assertThat(former.get("/api/orders").body().path("content")).isEmpty();
-        merchant.command(event, "close");
+        TestClock.RUNNING.advanceTo(announced.time("endsAt"));
         var log =
                 await().until(
                                 () -> shop.visitor.get("/api/events/" + event + "/admissions"),
@@ -133,6 +133,9 @@ class SafeguardsIT {
         var customers = Stream.generate(shop::newCustomer).limit(3).toList();
         customers.forEach(it -> await().until(() -> enter(event, it).status() == 202));
         customers.getLast().delete("/api/events/" + event + "/entries/me").expect(204);
+
+        merchant.command(event, "close").assertProblem(409, "TERMS_PROMISED");
+        merchant.change(event, "{\"quantity\":1}").assertProblem(409, "TERMS_PROMISED");
 
         var cancellation = "/api/events/" + event + "/cancellation";
         shop.admin.post(cancellation, "{\"message\":\"Corked.\"}");
@@ -233,7 +236,9 @@ class SafeguardsIT {
                 .isEqualTo("[\"MAILBOX\",\"PHONE\",\"ADDRESS\",\"CARD\"]");
 
         people.get(1).delete(path + "/entries/me").expect(204);
-        shop.admin.put(path + "/exclusions/" + people.get(4).id(), "{}").expect(204);
+        shop.admin
+                .put(path + "/exclusions/" + people.get(4).id(), "{\"reason\":\"Same card\"}")
+                .expect(204);
 
         var second = related(ballot, "?size=2&page=1");
         assertThat(second.findValuesAsString("groupSize")).containsExactly("3", "1");

@@ -119,6 +119,15 @@ final class SalePlanJson {
         return this;
     }
 
+    /// Gives a ballot four hours between its entries and its list, so that staff can exclude some.
+    SalePlanJson withReview() {
+        var listClosesAt = TestClock.now().plusSeconds(600).plus(Duration.ofHours(4));
+        body.withObjectProperty("ballot")
+                .put("listClosesAt", listClosesAt.toString())
+                .put("drawAt", listClosesAt.plusSeconds(300).toString());
+        return endsAt(listClosesAt.plusSeconds(3_600));
+    }
+
     /// At the list price.
     SalePlanJson allocation() {
         body.put("kind", "ALLOCATION");

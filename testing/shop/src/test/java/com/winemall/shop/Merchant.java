@@ -119,8 +119,15 @@ public final class Merchant {
                         planned.get("id").asString(),
                         Instant.parse(planned.get("startsAt").asString()),
                         Instant.parse(planned.get("endsAt").asString()));
-        afterTest(() -> login.post(sale.path() + "/close", Map.of()).expect(200, 404, 409));
+        afterTest(() -> end(sale));
         return sale;
+    }
+
+    /// A sale in which lots are waiting can only be called off.
+    private void end(Sale sale) {
+        if (login.post(sale.path() + "/close", Map.of()).expect(200, 404, 409).status() == 409) {
+            post(sale.path() + "/cancellation", Map.of("message", "The test is over."));
+        }
     }
 
     /// Plans a sale that starts now, and returns when it is open.

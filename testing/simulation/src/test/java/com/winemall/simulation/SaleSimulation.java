@@ -64,6 +64,7 @@ class SaleSimulation {
                 "BALLOT PAID",
                 "BALLOT ENDED",
                 "BallotLost",
+                "BallotWinReduced",
                 "next lot",
                 "SaleCalledOff",
                 "several wines paid",

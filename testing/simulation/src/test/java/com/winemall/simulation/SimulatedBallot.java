@@ -126,6 +126,13 @@ final class SimulatedBallot implements BallotRecords {
     }
 
     @Override
+    public List<BallotLot> wonBy(Collection<CustomerId> customers) {
+        return lots.values().stream()
+                .filter(it -> it.won() > 0 && customers.contains(it.customerId()))
+                .toList();
+    }
+
+    @Override
     public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
         return of(item).filter(SimulatedBallot::awaitsOrder).toList().reversed().stream()
                 .limit(max)

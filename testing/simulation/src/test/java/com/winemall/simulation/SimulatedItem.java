@@ -104,6 +104,12 @@ final class SimulatedItem implements SaleRecords {
         return !orders().isEmpty() || !ballot.entries.isEmpty();
     }
 
+    /// A simulated release has neither a lottery nor a queue.
+    @Override
+    public boolean hasWaitingCustomers() {
+        return false;
+    }
+
     @Override
     public List<CustomerId> participants(UUID after, int max) {
         return Stream.concat(

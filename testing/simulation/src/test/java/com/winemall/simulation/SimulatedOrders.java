@@ -458,6 +458,10 @@ final class SimulatedOrders implements SimulatedService {
         return settings.times();
     }
 
+    Duration reservationWindow() {
+        return settings.timesToPay().reservationWindow();
+    }
+
     /// Converts a time of order-service's clock.
     Instant moment(Instant mine) {
         return mine.minus(skew);

@@ -205,7 +205,8 @@ final class SimulatedSale implements SimulatedService {
                 pool,
                 wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)),
                 _ -> 1,
-                orders.closedDays());
+                orders.closedDays(),
+                orders.reservationWindow());
     }
 
     private Following store(Function<Sale, SaleEffects> effects) {

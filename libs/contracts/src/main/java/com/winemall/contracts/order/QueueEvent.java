@@ -156,6 +156,49 @@ public sealed interface QueueEvent extends Message {
             @Nullable LocalizedText wine)
             implements QueueEvent {}
 
+    /// The customer's lot has won in the published result of a ballot, but bottles broke or were
+    /// sold at the counter after the list had closed, and the last places lose them.
+    ///
+    /// @param ticket the number of the wine, from 1
+    /// @param getsSome whether the customer has an order for a part of the win
+    /// @param until a lot without an order gets bottles that come back until then
+    @WireName("BallotWinReduced")
+    record BallotWinReduced(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            boolean getsSome,
+            Instant until,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements QueueEvent {}
+
+    /// Staff have excluded the customer's entry from a ballot, or have given another reason for
+    /// that.
+    ///
+    /// @param ticket `at` in microseconds since 1970
+    /// @param reason the words of staff
+    /// @param until the exclusion can be taken back until then
+    @WireName("BallotEntryExcluded")
+    record BallotEntryExcluded(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            String reason,
+            Instant until,
+            Instant at)
+            implements QueueEvent {}
+
+    /// Staff have taken the exclusion of the customer's entry back.
+    ///
+    /// @param ticket `at` in microseconds since 1970
+    @WireName("BallotEntryReadmitted")
+    record BallotEntryReadmitted(
+            SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
+            implements QueueEvent {}
+
     /// An allocation has ended without a unit for the customer's wish.
     @WireName("WishNotGranted")
     record WishNotGranted(

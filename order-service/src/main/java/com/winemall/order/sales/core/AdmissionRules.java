@@ -34,6 +34,12 @@ sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
     /// Does what is due while the sale is open, and returns when to be called next.
     Instant keepTimes();
 
+    /// Returns whether customers have entered and rely on the terms, which can then change only in
+    /// their favour.
+    default boolean hasEntrants() {
+        return false;
+    }
+
     /// Checks a new plan against what the customers have been told.
     Optional<Refusal> whyNotChangedTo(SalePlan next);
 

@@ -3,19 +3,22 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What one customer asks of a ballot.
 ///
 /// @param person the hash that stands for the customer in the published files
 /// @param units for each item, in the offer's order; 0 for none
-/// @param excluded by staff. The entry is then in the list, but gets no lot
+/// @param exclusion absent unless staff have excluded the entry. It is then in the list, but gets
+///   no lot
 public record BallotEntry(
         CustomerId customerId,
         String person,
         List<Integer> units,
         boolean acceptsFewer,
-        boolean excluded) {
+        @Nullable Exclusion exclusion) {
 
     public static BallotEntry of(
             SaleId offer, CustomerId customer, List<Integer> units, boolean acceptsFewer) {
@@ -24,6 +27,15 @@ public record BallotEntry(
                 Lottery.pseudonym(offer.value(), customer.value()),
                 units,
                 acceptsFewer,
-                false);
+                null);
     }
+
+    public boolean excluded() {
+        return exclusion != null;
+    }
+
+    /// Both values are absent if version 1.0.0 has excluded the entry.
+    ///
+    /// @param reason the words of staff, which only the entry's customer gets
+    public record Exclusion(@Nullable String reason, @Nullable Instant at) {}
 }

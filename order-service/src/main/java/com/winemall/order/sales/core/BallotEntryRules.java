@@ -55,6 +55,15 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
     }
 
     public Optional<Refusal> whyNoExclusions() {
+        return whyNoReadmissions()
+                .or(() ->
+                        now.isBefore(BallotTerms.of(offer).exclusionsUntil())
+                                ? Optional.empty()
+                                : Refusal.wrongStatus(
+                                        "The list closes too soon for the customer to object to an exclusion"));
+    }
+
+    public Optional<Refusal> whyNoReadmissions() {
         return progress.step() == Ballot.Step.ENTERING
                         && now.isBefore(BallotTerms.of(offer).listClosesAt())
                 ? Optional.empty()

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The next lines of a published file, as docs/admission-log.md describes them. Each line has the
@@ -33,27 +33,25 @@ public final class BallotFile {
     }
 
     void addEntry(BallotEntry entry) {
+        var exclusion = entry.exclusion();
         add(
                 text("person", entry.person())
-                        + value(
-                                "units",
-                                entry.units().stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(",", "[", "]")))
+                        + value("units", array(entry.units().stream().map(String::valueOf)))
                         + value("acceptsFewer", entry.acceptsFewer())
-                        + text("state", entry.excluded() ? "EXCLUDED" : "ENTERED"));
+                        + text("state", exclusion == null ? "ENTERED" : "EXCLUDED")
+                        + text("excludedAt", exclusion == null ? null : exclusion.at()));
     }
 
-    void endList(Offer wines, List<Integer> quantities, Lottery lottery, Instant closedAt) {
-        var terms = BallotTerms.of(wines);
+    /// Writes the terms, which can afterwards change only in the entrants' favour.
+    void endList(LockedOffer wines, Lottery lottery) {
+        var first = wines.first();
+        var plan = first.plan;
+        var terms = BallotTerms.of(wines.current());
         var round = terms.beacon();
-        var items =
-                IntStream.range(0, quantities.size())
-                        .mapToObj(i ->
-                                object(
-                                        text("productId", wines.items().get(i).plan().productId())
-                                                + value("quantity", quantities.get(i))))
-                        .collect(Collectors.joining(",", "[", "]"));
+        var ways =
+                plan.waysToPay().stream()
+                        .filter(it -> it.groupIds().isEmpty())
+                        .map(it -> "\"" + it.way() + "\"");
         var beacon =
                 round == null
                         ? null
@@ -64,10 +62,29 @@ public final class BallotFile {
                 text("pool", offer)
                         + value("lots", lines())
                         + text("lotteryHash", lottery.hash())
-                        + value("items", items)
+                        + value("items", array(wines.items().stream().map(BallotFile::item)))
                         + value("winsMax", terms.winsMax())
                         + value("beacon", beacon)
-                        + text("closedAt", closedAt));
+                        + value("minimumBottles", plan.minimumBottles())
+                        + value(
+                                "paymentSeconds",
+                                plan.timeToPay(first.context.timeToPay()).toSeconds())
+                        + value("waysToPay", array(ways))
+                        + text("drawAt", terms.drawAt())
+                        + text("endsAt", plan.endsAt())
+                        + text("closedAt", first.now));
+    }
+
+    private static String item(LockedSale item) {
+        return object(
+                text("productId", item.plan.productId())
+                        + value("quantity", BallotOrders.unitsOf(item))
+                        + value("price", item.plan.price())
+                        + value("perCustomer", item.plan.perCustomer())
+                        + value("writtenOff", item.shrinkage.writtenOff())
+                        + value(
+                                "soldAtCounter",
+                                item.shrinkage.taken() + item.shrinkage.lacking()));
     }
 
     void addWin(ProductId wine, BallotLot lot) {
@@ -129,6 +146,10 @@ public final class BallotFile {
     /// @param fields each begins with a comma
     private static String object(String fields) {
         return "{" + fields.substring(1) + "}";
+    }
+
+    private static String array(Stream<String> values) {
+        return values.collect(Collectors.joining(",", "[", "]"));
     }
 
     private static String text(String name, @Nullable Object value) {

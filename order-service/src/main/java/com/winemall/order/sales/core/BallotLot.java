@@ -32,6 +32,12 @@ public record BallotLot(
         return acceptsFewer || units <= free ? Math.clamp(free, 0, units) : 0;
     }
 
+    /// Returns the units of the win that the lot did not get, because bottles broke or were sold at
+    /// the counter after the list had closed.
+    public int lost(Sale item) {
+        return item.cancellation() == null ? Math.max(0, won - granted) : 0;
+    }
+
     BallotLot ranked(int rank, int prize) {
         return new BallotLot(
                 itemId, score, customerId, units, acceptsFewer, rank, prize, prize, false, null);

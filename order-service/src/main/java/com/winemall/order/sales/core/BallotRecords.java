@@ -54,6 +54,9 @@ public interface BallotRecords {
     /// Returns the lots of these customers that were granted units.
     List<BallotLot> grantedTo(Collection<CustomerId> customers);
 
+    /// Returns the lots of these customers that have a win in the published result.
+    List<BallotLot> wonBy(Collection<CustomerId> customers);
+
     /// Returns lots that were granted units and have no order yet, from the last place backwards.
     List<BallotLot> lastWithoutOrder(SaleId item, int max);
 

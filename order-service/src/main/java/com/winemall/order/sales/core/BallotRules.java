@@ -80,6 +80,11 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
     }
 
     @Override
+    public boolean hasEntrants() {
+        return sale.offer.first().records.hasCustomers();
+    }
+
+    @Override
     public Optional<Refusal> whyNotChangedTo(SalePlan next) {
         return sale.offer.items().stream().allMatch(it -> it.status == SaleStatus.SCHEDULED)
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
@@ -103,14 +108,22 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
         return Optional.empty();
     }
 
+    /// Any order can still be cancelled, and its units would then skip the lots that wait.
     @Override
     public Optional<Refusal> whyNotClosed() {
-        return !sale.status.isOver()
-                        && sale.offer.first().records.hasCustomers()
-                        && !records().progress().hasBeenDrawn()
-                ? Refusal.wrongStatus(
-                        "Entrants are waiting for the draw; call the ballot off instead, which tells them")
-                : Optional.empty();
+        if (sale.status.isOver() || !hasEntrants()) {
+            return Optional.empty();
+        }
+        if (!records().progress().hasBeenDrawn()) {
+            return Refusal.wrongStatus(
+                    "Entrants are waiting for the draw; call the ballot off instead, which tells them");
+        }
+        return records().waitingLots(sale.id, SalePlan.PER_CUSTOMER_MAX, 1).isEmpty()
+                        && records().claimsOn(sale.id).awaitingOrders() == 0
+                ? Optional.empty()
+                : Refusal.againstEntrants(
+                        "endsAt",
+                        "Lots are waiting for bottles that come back; let the ballot end by itself, or call it off");
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class LockedBallot {
         var entries = records.entries(cursor.after(), sizes.lots());
         if (entries.isEmpty()) {
             var quantities = offer.items().stream().map(BallotOrders::unitsOf).toList();
-            file.endList(offer.current(), quantities, records.lottery(), first.now);
+            file.endList(offer, records.lottery());
             list = new Ballot.ClosedList(file.lastHash(), first.now, cursor.lines(), quantities);
             records.store(OutcomeFile.emptyFor(offer));
             begin(Step.LISTED);
@@ -238,9 +238,15 @@ public final class LockedBallot {
         }
         var entries = records.entries(cursor.after(), sizes.notices());
         var skipped = new HashSet<>(records.whoLeft(customersOf(entries)));
+        var reduced =
+                records.wonBy(customersOf(entries)).stream()
+                        .filter(it -> it.lost(offer.item(it.itemId()).current()) > 0)
+                        .filter(it -> !skipped.contains(it.customerId()))
+                        .toList();
+        reduced.forEach(this::tellOfLoss);
+        reduced.forEach(lot -> skipped.add(lot.customerId()));
         records.grantedTo(customersOf(entries)).forEach(lot -> skipped.add(lot.customerId()));
         var wine = offer.items().size() == 1 ? first.wine : null;
-        var until = hasEnded() ? first.now : first.plan.endsAt();
         for (var entry : entries) {
             if (!skipped.contains(entry.customerId()) && !isCalledOff(entry)) {
                 first.effects
@@ -251,13 +257,34 @@ public final class LockedBallot {
                                         entry.customerId(),
                                         0,
                                         first.plan.name(),
-                                        until,
+                                        servesUntil(),
                                         entry.excluded(),
                                         first.now,
                                         wine));
             }
         }
         goOnAfter(entries, Step.SERVING);
+    }
+
+    /// Tells a winner in the published result that the shop has lost bottles of the win.
+    private void tellOfLoss(BallotLot lot) {
+        var item = offer.item(lot.itemId());
+        first.effects
+                .notices()
+                .add(
+                        new QueueEvent.BallotWinReduced(
+                                first.id,
+                                lot.customerId(),
+                                item.item.position() + 1,
+                                first.plan.name(),
+                                lot.granted() > 0,
+                                servesUntil(),
+                                first.now,
+                                item.wine));
+    }
+
+    private Instant servesUntil() {
+        return hasEnded() ? first.now : first.plan.endsAt();
     }
 
     /// A cancellation has a mail of its own.

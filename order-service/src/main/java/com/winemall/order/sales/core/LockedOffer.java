@@ -53,9 +53,13 @@ public final class LockedOffer {
         return items.stream().filter(it -> it.status == SaleStatus.OPEN).findFirst();
     }
 
-    /// Writes the mails that are about all wines. Call it once, after the transaction's last rule.
+    /// Does what concerns all wines. Call it once, after the transaction's last rule.
     public void finish() {
         listMails.write();
+        // Entrants keep the time to pay that they were shown, whatever the shop's setting becomes.
+        if (openItem().isPresent() && !first().stored().isAllocation()) {
+            items.forEach(it -> it.plan = it.plan.orPayableWithin(it.context.timeToPay()));
+        }
     }
 
     public LockedSale first() {

@@ -44,7 +44,30 @@ public record PlanRules(LockedSale sale) {
         if (sale.status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(sale.plan)) {
             return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
         }
-        return sale.admission.whyNotChangedTo(next);
+        return sale.admission
+                .whyNotChangedTo(next)
+                .or(() -> worseningBy(next).filter(_ -> sale.admission.hasEntrants()));
+    }
+
+    /// Returns the first term that the new plan makes worse for entrants. Staff could otherwise let
+    /// the first places fail until the turn of a friend has come.
+    private Optional<Refusal> worseningBy(SalePlan next) {
+        var ofShop = sale.context.timeToPay();
+        if (next.timeToPay(ofShop).compareTo(sale.plan.timeToPay(ofShop)) < 0) {
+            return Refusal.againstEntrants(
+                    "paymentWindow", "The time to pay can only become longer");
+        }
+        if (next.endsAt().isBefore(sale.plan.endsAt())) {
+            return Refusal.againstEntrants("endsAt", "The end can only become later");
+        }
+        if (!next.hasAllWaysOf(sale.plan)) {
+            return Refusal.againstEntrants("waysToPay", "Ways to pay can only be added");
+        }
+        // A wine that still lacks its units has taken no entries.
+        return sale.status == SaleStatus.OPEN && next.quantity() < sale.plan.quantity()
+                ? Refusal.againstEntrants(
+                        "quantity", "The quantity can only grow; write broken bottles off")
+                : Optional.empty();
     }
 
     /// Writes off units of the sale that have broken or are missing. They leave the stock without

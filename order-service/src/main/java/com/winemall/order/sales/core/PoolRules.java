@@ -63,6 +63,11 @@ final class PoolRules implements AdmissionRules {
     }
 
     @Override
+    public boolean hasEntrants() {
+        return sale.status == SaleStatus.OPEN && sale.records.hasWaitingCustomers();
+    }
+
+    @Override
     public Optional<Refusal> whyNotChangedTo(SalePlan next) {
         return sale.status == SaleStatus.SCHEDULED
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
@@ -98,6 +103,17 @@ final class PoolRules implements AdmissionRules {
         }
         return pools().isPaused(sale.id)
                 ? Refusal.wrongStatus("The release is paused; resume it instead")
+                : Optional.empty();
+    }
+
+    /// The lots of a wider lottery were promised a draw, and then the units that come back until
+    /// the end.
+    @Override
+    public Optional<Refusal> whyNotClosed() {
+        return sale.plan.safeguards().lottery().compareTo(Lottery.WINDOW_MIN) > 0 && hasEntrants()
+                ? Refusal.againstEntrants(
+                        "endsAt",
+                        "Lots are waiting for the draw or in the queue; let the release end by itself, or call it off")
                 : Optional.empty();
     }
 

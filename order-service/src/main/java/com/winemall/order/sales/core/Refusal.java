@@ -39,6 +39,15 @@ public sealed interface Refusal {
     /// @param promised the units that customers have ordered or were offered
     record LessThanPromised(int promised) implements Refusal {}
 
+    /// The change would be worse for the customers who have entered.
+    ///
+    /// @param term of the plan, as the HTTP API names it
+    /// @param what a sentence that says what can no longer be done
+    record AgainstEntrants(String term, String what) implements Refusal {}
+
+    /// The caller has decided about the sale as a member of staff, and so cannot enter it.
+    record HasDecided() implements Refusal {}
+
     /// @param row of the new list, from 0
     record LessThanTaken(int row, int taken) implements Refusal {}
 
@@ -54,6 +63,10 @@ public sealed interface Refusal {
 
     /// An allocation is going to transfer its rest to this release.
     record IsTransferTarget() implements Refusal {}
+
+    static Optional<Refusal> againstEntrants(String term, String what) {
+        return Optional.of(new AgainstEntrants(term, what));
+    }
 
     static Optional<Refusal> wrongStatus(String what) {
         return Optional.of(new WrongStatus(what));

@@ -5,6 +5,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.function.ToIntFunction;
 /// @param now is read after the sale was locked
 /// @param ids for new orders
 /// @param packSizes the bottles in one unit of each wine
+/// @param timeToPay the shop's payment window for a plan that has none of its own
 public record SaleContext(
         Instant now,
         Supplier<UUID> ids,
@@ -24,7 +26,8 @@ public record SaleContext(
         ReleasePools pools,
         UnpaidLimits limits,
         ToIntFunction<ProductId> packSizes,
-        ClosedDays closedDays) {
+        ClosedDays closedDays,
+        Duration timeToPay) {
 
     /// The limit of the bottles that a customer may have ordered and not paid.
     @FunctionalInterface

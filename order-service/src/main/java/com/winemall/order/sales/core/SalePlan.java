@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param arrivalsPerSecond rate of the waiting room; absent for the default
 /// @param tiers empty if it opens to all at once; see [Waves]
 /// @param paymentWindow the time to pay for customers who get units from the queue or for a wish;
-///   absent for the shop's default
+///   absent for the shop's default, which a release or a ballot takes over when it opens
 /// @param message the merchant's words in the offers of an allocation. Only staff and the customers
 ///   on its list can read them
 /// @param waysToPay those of the shop's ways that its customers may use; empty for all of them
@@ -74,6 +74,19 @@ public record SalePlan(
     /// Returns whether this plan can use the allotment of the other plan.
     boolean hasWineAndPriceOf(SalePlan other) {
         return productId.equals(other.productId) && Objects.equals(price, other.price);
+    }
+
+    /// Returns whether each customer can pay in all the ways that the other plan allows them.
+    boolean hasAllWaysOf(SalePlan other) {
+        return waysToPay.isEmpty()
+                || (!other.waysToPay.isEmpty()
+                        && other.waysToPay.stream()
+                                .allMatch(way ->
+                                        waysToPay.stream().anyMatch(it -> it.includes(way))));
+    }
+
+    Duration timeToPay(Duration ofShop) {
+        return Objects.requireNonNullElse(paymentWindow, ofShop);
     }
 
     SalePlan between(Instant start, Instant end) {

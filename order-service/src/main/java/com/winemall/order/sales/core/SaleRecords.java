@@ -23,6 +23,9 @@ public interface SaleRecords {
     /// Returns whether a customer was ever queued or had an order.
     boolean hasCustomers();
 
+    /// Returns whether a customer of a release has a lot that is not drawn yet, or is in the queue.
+    boolean hasWaitingCustomers();
+
     /// Returns the customers who were admitted, queued or offered a share, ordered by their ids.
     ///
     /// @param after null for the first ones

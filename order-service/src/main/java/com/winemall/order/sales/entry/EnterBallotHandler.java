@@ -2,17 +2,24 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.QueueEvent;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.StaffDecisions;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotEntryRules;
+import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,14 +45,24 @@ public class EnterBallotHandler {
     private final Sales sales;
     private final Buyers buyers;
     private final PackSizes packSizes;
+    private final StaffDecisions decisions;
+    private final Outbox outbox;
     private final Clock clock;
 
     EnterBallotHandler(
-            Ballots ballots, Sales sales, Buyers buyers, PackSizes packSizes, Clock clock) {
+            Ballots ballots,
+            Sales sales,
+            Buyers buyers,
+            PackSizes packSizes,
+            StaffDecisions decisions,
+            Outbox outbox,
+            Clock clock) {
         this.ballots = ballots;
         this.sales = sales;
         this.buyers = buyers;
         this.packSizes = packSizes;
+        this.decisions = decisions;
+        this.outbox = outbox;
         this.clock = clock;
     }
 
@@ -56,6 +73,9 @@ public class EnterBallotHandler {
         var rules = lock(entries.getFirst().offer().id());
         var offer = rules.offer();
         var isEligible = eligibility(offer, entries);
+        var deciders =
+                decisions.whoDecided(
+                        offer.id(), entries.stream().map(EnterSale::customerId).toList());
         Map<CustomerId, Ballots.Entrant> accepted = new HashMap<>();
         List<Optional<Refusal>> answers = new ArrayList<>();
         for (var request : entries) {
@@ -64,6 +84,9 @@ public class EnterBallotHandler {
                     offer.wines().equals(request.offer().wines())
                             ? rules.whyNot(entry.units(), packSizes::of)
                             : Refusal.wrongStatus("The wines have just changed; choose again");
+            if (refusal.isEmpty() && deciders.contains(request.customerId())) {
+                refusal = Optional.of(new Refusal.HasDecided());
+            }
             if (refusal.isEmpty() && !isEligible.test(request)) {
                 refusal = Optional.of(new Refusal.NoShare());
             }
@@ -114,18 +137,55 @@ public class EnterBallotHandler {
         return refusal;
     }
 
-    /// Excludes an entry, or takes that back.
-    public Optional<Refusal> setExcluded(
-            SaleId offer, CustomerId customer, boolean isExcluded, String staff) {
-        var refusal = lock(offer).whyNoExclusions();
-        if (refusal.isEmpty()) {
-            ballots.exclude(offer, customer, isExcluded ? staff : null);
-            log.atInfo()
-                    .addKeyValue("saleId", offer)
-                    .addKeyValue("customerId", customer)
-                    .log(isExcluded ? "ballot entry excluded" : "ballot entry admitted again");
+    /// Excludes an entry, and tells its customer why while that can still be taken back.
+    ///
+    /// @param staff the name of the operator
+    public Optional<Refusal> exclude(
+            SaleId offer, CustomerId customer, String reason, String staff) {
+        var rules = lock(offer);
+        var refusal = rules.whyNoExclusions();
+        if (refusal.isEmpty() && ballots.exclude(offer, customer, reason, staff, rules.now())) {
+            tell(
+                    new QueueEvent.BallotEntryExcluded(
+                            offer,
+                            customer,
+                            ticketOf(rules.now()),
+                            rules.offer().first().plan().name(),
+                            reason,
+                            BallotTerms.of(rules.offer()).listClosesAt(),
+                            rules.now()),
+                    "ballot entry excluded");
         }
         return refusal;
+    }
+
+    public Optional<Refusal> readmit(SaleId offer, CustomerId customer) {
+        var rules = lock(offer);
+        var refusal = rules.whyNoReadmissions();
+        if (refusal.isEmpty() && ballots.readmit(offer, customer)) {
+            tell(
+                    new QueueEvent.BallotEntryReadmitted(
+                            offer,
+                            customer,
+                            ticketOf(rules.now()),
+                            rules.offer().first().plan().name(),
+                            rules.now()),
+                    "ballot entry admitted again");
+        }
+        return refusal;
+    }
+
+    /// An entry can be excluded more than once, and each time needs a mail of its own.
+    private static long ticketOf(Instant now) {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, now);
+    }
+
+    private void tell(QueueEvent notice, String fact) {
+        outbox.add(List.of(SaleChanges.outgoing(notice)));
+        log.atInfo()
+                .addKeyValue("saleId", notice.saleId())
+                .addKeyValue("customerId", notice.customerId())
+                .log(fact);
     }
 
     private BallotEntryRules lock(SaleId offer) {

@@ -1,6 +1,7 @@
 package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -40,7 +41,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     static final String ENTRIES =
-            "select customer_id, person, units, accepts_fewer, excluded_by from ballot_entry ";
+            "select customer_id, person, units, accepts_fewer, excluded_by, exclusion_reason, excluded_at from ballot_entry ";
     static final String LOTS =
             "select sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id from ballot_lot ";
 
@@ -200,8 +201,18 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
 
     @Override
     public List<BallotLot> grantedTo(Collection<CustomerId> customers) {
+        return lotsOf(customers, "granted > 0");
+    }
+
+    @Override
+    public List<BallotLot> wonBy(Collection<CustomerId> customers) {
+        return lotsOf(customers, "won > 0");
+    }
+
+    private List<BallotLot> lotsOf(Collection<CustomerId> customers, String which) {
         return sql(LOTS
-                        + "where offer_id = :offer and granted > 0 and customer_id = any(:customers::uuid[])")
+                        + "where offer_id = :offer and customer_id = any(:customers::uuid[]) and "
+                        + which)
                 .param("customers", texts(customers, CustomerId::value))
                 .query(JdbcBallotRecords::lot)
                 .list();
@@ -309,7 +320,11 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
                 row.getString("person"),
                 List.of((Integer[]) row.getArray("units").getArray()),
                 row.getBoolean("accepts_fewer"),
-                row.getString("excluded_by") != null);
+                row.getString("excluded_by") == null
+                        ? null
+                        : new BallotEntry.Exclusion(
+                                row.getString("exclusion_reason"),
+                                instantOrNull(row, "excluded_at")));
     }
 
     private static FollowedLot followedLot(ResultSet row, int number) throws SQLException {

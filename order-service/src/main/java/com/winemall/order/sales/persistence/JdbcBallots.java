@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -117,10 +116,35 @@ class JdbcBallots implements Ballots {
     }
 
     @Override
-    public void exclude(SaleId offer, CustomerId customer, @Nullable String staff) {
-        ofCustomer("update ballot_entry set excluded_by = :staff", offer, customer)
-                .param("staff", staff)
-                .update();
+    public boolean exclude(
+            SaleId offer, CustomerId customer, String reason, String staff, Instant now) {
+        int changed =
+                jdbc.sql(
+                                """
+                                update ballot_entry set excluded_by = :staff, exclusion_reason = :reason, excluded_at = :now
+                                where offer_id = :offer and customer_id = :customer
+                                  and (excluded_by is null or exclusion_reason is distinct from :reason)
+                                """)
+                        .param("offer", offer.value())
+                        .param("customer", customer.value())
+                        .param("staff", staff)
+                        .param("reason", reason)
+                        .param("now", utc(now))
+                        .update();
+        return changed > 0;
+    }
+
+    @Override
+    public boolean readmit(SaleId offer, CustomerId customer) {
+        int changed =
+                jdbc.sql(
+                                """
+                                update ballot_entry set excluded_by = null, exclusion_reason = null, excluded_at = null
+                                where offer_id = ? and customer_id = ? and excluded_by is not null
+                                """)
+                        .params(offer.value(), customer.value())
+                        .update();
+        return changed > 0;
     }
 
     @Override
@@ -135,16 +159,10 @@ class JdbcBallots implements Ballots {
 
     @Override
     public List<BallotLot> lotsOf(SaleId offer, CustomerId customer) {
-        return ofCustomer(JdbcBallotRecords.LOTS, offer, customer)
+        return jdbc.sql(JdbcBallotRecords.LOTS + "where offer_id = ? and customer_id = ?")
+                .params(offer.value(), customer.value())
                 .query(JdbcBallotRecords::lot)
                 .list();
-    }
-
-    private JdbcClient.StatementSpec ofCustomer(
-            String statement, SaleId offer, CustomerId customer) {
-        return jdbc.sql(statement + " where offer_id = :offer and customer_id = :customer")
-                .param("offer", offer.value())
-                .param("customer", customer.value());
     }
 
     @Override
@@ -198,16 +216,17 @@ class JdbcBallots implements Ballots {
                 .single();
     }
 
-    /// The hashes of mailboxes are personal data, which an ended ballot no longer needs.
+    /// The hashes of mailboxes and the reasons of exclusions are personal data, which an ended
+    /// ballot no longer needs.
     @Scheduled(fixedDelay = 10, initialDelay = 10, timeUnit = TimeUnit.MINUTES)
-    void eraseMailboxes() {
+    void erasePersonalData() {
         jdbc.sql(
                         """
-                        update ballot_entry set mailbox = null
+                        update ballot_entry set mailbox = null, exclusion_reason = null
                         where (offer_id, customer_id) in (
                             select entry.offer_id, customer_id
                             from ballot_entry entry
-                            where mailbox is not null
+                            where (mailbox is not null or exclusion_reason is not null)
                               and not exists (select from sale where offer_id = entry.offer_id and status <> 'CLOSED')
                             limit 10000)
                         """)

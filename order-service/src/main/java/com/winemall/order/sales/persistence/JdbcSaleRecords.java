@@ -56,6 +56,17 @@ record JdbcSaleRecords(
     }
 
     @Override
+    public boolean hasWaitingCustomers() {
+        return isTrue(
+                """
+                select exists (select from place join pool_item using (pool_id, item)
+                               where item_id = :id and place.state = 'WAITING')
+                    or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
+                               where id = :id and lot.state = 'UNDRAWN')
+                """);
+    }
+
+    @Override
     public List<CustomerId> participants(@Nullable UUID after, int max) {
         return sql("""
         select customer_id

@@ -86,7 +86,6 @@ class BallotRequests implements CustomerRequests {
                                 "The entry does not exist, or was withdrawn"));
     }
 
-    /// An exclusion is shown once it is final.
     private EntryView view(Offer offer, BallotEntry entry, Ballot progress) {
         List<BallotLot> lots =
                 progress.hasBeenDrawn()
@@ -103,6 +102,7 @@ class BallotRequests implements CustomerRequests {
                         .max(Comparator.comparing(OrderId::value));
         var withoutOrder =
                 progress.hasBeenDrawn() ? EntryView.Outcome.WAITING : EntryView.Outcome.IN_LOTTERY;
+        var exclusion = entry.exclusion();
         return new EntryView(
                 newest.isPresent() ? EntryView.Outcome.ADMITTED : withoutOrder,
                 newest.orElse(null),
@@ -115,7 +115,8 @@ class BallotRequests implements CustomerRequests {
                 receipt(offer, entry),
                 items,
                 entry.acceptsFewer(),
-                (entry.excluded() && progress.list() != null) ? Boolean.TRUE : null);
+                exclusion == null ? null : Boolean.TRUE,
+                exclusion == null ? null : exclusion.reason());
     }
 
     private static EntryItem item(Sale item, int units, List<BallotLot> lots) {
@@ -129,6 +130,7 @@ class BallotRequests implements CustomerRequests {
                                 null,
                                 it.place(),
                                 it.orderId() == null ? 0 : it.granted(),
+                                it.lost(item) == 0 ? null : Integer.valueOf(it.lost(item)),
                                 it.orderId()))
                 .findAny()
                 .orElseGet(() -> EntryItem.of(wine, units, null));

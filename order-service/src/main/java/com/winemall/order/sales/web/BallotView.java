@@ -7,11 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The terms and the progress of a ballot.
 ///
+/// @param exclusionsUntil until then, staff can exclude entries
 /// @param beacon absent if only the shop's secret decides
 /// @param entries that were not withdrawn
 /// @param listHash of the last line of the list of lots; absent until that is published
 record BallotView(
         Instant entriesUntil,
+        Instant exclusionsUntil,
         Instant listClosesAt,
         Instant drawAt,
         @Nullable Integer winsMax,

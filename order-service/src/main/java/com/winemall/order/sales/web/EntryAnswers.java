@@ -129,6 +129,7 @@ class EntryAnswers {
                                 position,
                                 null,
                                 null,
+                                null,
                                 quantity > 0 ? order : null));
             }
         }

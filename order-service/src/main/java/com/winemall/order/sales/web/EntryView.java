@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param items the wines of the entry, in the offer's order
 /// @param acceptsFewer what the customer has chosen, if the entry is a lot
 /// @param excluded true if staff have excluded the entry from a ballot, and otherwise absent
+/// @param exclusionReason the words of staff; they are deleted when the ballot has ended
 record EntryView(
         Outcome outcome,
         @Nullable OrderId orderId,
@@ -32,7 +33,8 @@ record EntryView(
         @Nullable String lotReceipt,
         @Nullable List<EntryItem> items,
         @Nullable Boolean acceptsFewer,
-        @Nullable Boolean excluded) {
+        @Nullable Boolean excluded,
+        @Nullable String exclusionReason) {
 
     /// One wine of an entry.
     ///
@@ -41,16 +43,19 @@ record EntryView(
     /// @param position in the queue of this wine
     /// @param place of the lot in a ballot's draw of this wine, from 1
     /// @param won the units that the lot has won in a ballot
+    /// @param lost further units that it has won in the published result, and that the shop no
+    ///   longer has; absent for none
     record EntryItem(
             ProductId productId,
             int quantity,
             @Nullable Long position,
             @Nullable Integer place,
             @Nullable Integer won,
+            @Nullable Integer lost,
             @Nullable OrderId orderId) {
 
         static EntryItem of(ProductId wine, int quantity, @Nullable OrderId orderId) {
-            return new EntryItem(wine, quantity, null, null, null, orderId);
+            return new EntryItem(wine, quantity, null, null, null, null, orderId);
         }
     }
 
@@ -67,7 +72,8 @@ record EntryView(
                 lotReceipt,
                 wines,
                 takesFewer,
-                excluded);
+                excluded,
+                exclusionReason);
     }
 
     enum Outcome {
@@ -93,6 +99,7 @@ record EntryView(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -102,6 +109,7 @@ record EntryView(
         return new EntryView(
                 Outcome.ADMITTED,
                 draw.orderId(),
+                null,
                 null,
                 null,
                 null,
@@ -127,6 +135,7 @@ record EntryView(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -139,6 +148,7 @@ record EntryView(
                 position,
                 ticket,
                 wait.toSeconds(),
+                null,
                 null,
                 null,
                 null,
@@ -157,6 +167,7 @@ record EntryView(
                 null,
                 drawAt,
                 lotReceipt,
+                null,
                 null,
                 null,
                 null);

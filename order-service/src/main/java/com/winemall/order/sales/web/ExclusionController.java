@@ -3,18 +3,26 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets staff exclude entries of a ballot until its list closes.
+/// Lets staff exclude entries of a ballot, and take that back until its list closes.
 @Tag(name = "Event")
 @RestController
 @RequestMapping("/api/events/{id}/exclusions/{customerId}")
@@ -30,24 +38,41 @@ class ExclusionController {
         this.entries = entries;
     }
 
+    /// The body is optional in the API's description, because version 1.0.0 had none.
     @Operation(summary = "Exclude an entry from a ballot")
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void exclude(Caller caller, @PathVariable UUID id, @PathVariable UUID customerId) {
-        set(caller, id, new CustomerId(customerId), true);
+    void exclude(
+            Caller caller,
+            @PathVariable UUID id,
+            @PathVariable UUID customerId,
+            @Valid @RequestBody(required = false) @Nullable NewExclusion body) {
+        var ballot = known.get(id);
+        var entry = requests.stored(ballot, new CustomerId(customerId));
+        if (body == null) {
+            throw ProblemException.invalid("reason", "must not be blank");
+        }
+        entries.exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
+                .ifPresent(why -> requests.refuse(ballot, why));
     }
 
     @Operation(summary = "Take the exclusion of an entry back")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void readmit(Caller caller, @PathVariable UUID id, @PathVariable UUID customerId) {
-        set(caller, id, new CustomerId(customerId), false);
-    }
-
-    private void set(Caller caller, UUID id, CustomerId customer, boolean isExcluded) {
+    void readmit(@PathVariable UUID id, @PathVariable UUID customerId) {
         var ballot = known.get(id);
-        var entry = requests.stored(ballot, customer);
-        entries.setExcluded(ballot.id(), entry.customerId(), isExcluded, caller.name())
+        var entry = requests.stored(ballot, new CustomerId(customerId));
+        entries.readmit(ballot.id(), entry.customerId())
                 .ifPresent(why -> requests.refuse(ballot, why));
     }
+
+    /// @param reason is mailed to the entry's customer, and is not published
+    record NewExclusion(
+            @NotBlank
+                    @Size(max = 500)
+                    @Pattern(
+                            regexp = "[\\P{Cc}\\r\\n]*",
+                            message = "must have no control characters")
+                    String reason)
+            implements StrictBody {}
 }

@@ -59,6 +59,7 @@ class PublishedBallots {
         var list = progress.list();
         return new BallotView(
                 terms.entriesUntil(),
+                terms.exclusionsUntil(),
                 terms.listClosesAt(),
                 terms.drawAt(),
                 terms.winsMax(),

@@ -4,6 +4,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.firstcome.pool.Attempt;
+import com.winemall.order.sales.StaffDecisions;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.Standing;
@@ -42,6 +43,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     private final OpeningGate opening;
     private final EntryAnswers answers;
     private final AgeCheck age;
+    private final StaffDecisions decisions;
 
     SaleEntries(
             BallotRequests ballots,
@@ -53,7 +55,8 @@ class SaleEntries implements EntryApi<EnterSale> {
             RewindGate rewinds,
             OpeningGate opening,
             EntryAnswers answers,
-            AgeCheck age) {
+            AgeCheck age,
+            StaffDecisions decisions) {
         this.ballots = ballots;
         this.allocations = allocations;
         this.json = json;
@@ -64,6 +67,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         this.opening = opening;
         this.answers = answers;
         this.age = age;
+        this.decisions = decisions;
     }
 
     @Override
@@ -85,7 +89,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         }
     }
 
-    /// Needs no database while the sale is cached.
+    /// Needs no database for a customer while the sale is cached.
     ///
     /// @param arrivedAt when the entry arrived at the gateway; null for now
     /// @throws ProblemException if the entry is invalid, or the customer may not enter any sale now
@@ -111,6 +115,12 @@ class SaleEntries implements EntryApi<EnterSale> {
         holidays.requireOpen();
         rewinds.requireSelling();
         var offer = known.offer(saleId);
+        // A ballot checks this under its lock.
+        if (caller.isStaff()
+                && offer.first().isRelease()
+                && !decisions.whoDecided(offer.id(), List.of(caller.id())).isEmpty()) {
+            throw SaleProblem.hasDecided();
+        }
         return new EnterSale(
                 offer,
                 caller.id(),

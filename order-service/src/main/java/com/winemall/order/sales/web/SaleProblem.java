@@ -12,6 +12,13 @@ public interface SaleProblem {
             new Problem("NOT_ENOUGH_STOCK", 409, "There are too few units in stock for the event");
     Problem UNITS_PROMISED =
             new Problem("UNITS_PROMISED", 409, "Customers have these units, or were offered them");
+    Problem TERMS_PROMISED =
+            new Problem("TERMS_PROMISED", 409, "The terms can change only in the entrants' favour");
+    Problem CONFLICT_OF_INTEREST =
+            new Problem(
+                    "CONFLICT_OF_INTEREST",
+                    403,
+                    "Staff cannot both enter an event and decide about it");
     Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The event's status does not allow this");
     Problem EVENT_NOT_OPEN = new Problem("EVENT_NOT_OPEN", 409, "The event is not open");
@@ -46,6 +53,12 @@ public interface SaleProblem {
                 BELOW_MINIMUM,
                 "Ask for at least %d bottles".formatted(bottles),
                 Map.of("minimumBottles", bottles));
+    }
+
+    static ProblemException hasDecided() {
+        return new ProblemException(
+                CONFLICT_OF_INTEREST,
+                "You have decided about this event as a member of staff, so you cannot enter it");
     }
 
     static ProblemException notFound(UUID id) {

@@ -202,6 +202,9 @@ public class SaleViews {
                             "The sale has promised %d units. Cancel orders or lower shares first"
                                     .formatted(promised),
                             Map.of("promised", promised));
+            case Refusal.AgainstEntrants(var term, var what) ->
+                    new ProblemException(SaleProblem.TERMS_PROMISED, what, Map.of("term", term));
+            case Refusal.HasDecided _ -> SaleProblem.hasDecided();
             case Refusal.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
             case Refusal.WishGranted _ ->

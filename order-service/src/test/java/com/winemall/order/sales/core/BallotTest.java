@@ -13,6 +13,8 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.firstcome.pool.Lottery;
@@ -22,6 +24,8 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.Ballot.Step;
+import com.winemall.settings.OfferedWay;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,11 +110,13 @@ class BallotTest {
                                 "{'person':'%s','units':[3],'acceptsFewer':true,'state':'ENTERED','previous':'%s'}"
                                         .formatted(person, start)),
                         json(
-                                "{'pool':'%s','lots':1,'lotteryHash':'%s','items':[{'productId':'%s','quantity':2}],'winsMax':1,'beacon':{'chainHash':'c4','round':7},'closedAt':'%s','previous':'%s'}"
+                                "{'pool':'%s','lots':1,'lotteryHash':'%s','items':[{'productId':'%s','quantity':2,'price':29000,'perCustomer':3,'writtenOff':0,'soldAtCounter':0}],'winsMax':1,'beacon':{'chainHash':'c4','round':7},'minimumBottles':4,'paymentSeconds':86400,'waysToPay':[],'drawAt':'%s','endsAt':'%s','closedAt':'%s','previous':'%s'}"
                                         .formatted(
                                                 ID,
                                                 lottery.hash(),
                                                 WINE,
+                                                DRAW,
+                                                END,
                                                 CLOSING,
                                                 Lottery.hash(tables.list.getFirst()))));
         assertThat(tables.result)
@@ -384,7 +390,13 @@ class BallotTest {
         open(1);
         var person = enter(0, false, 1).person();
         tables.entries.put(
-                person, new BallotEntry(people.getFirst(), person, List.of(1), false, true));
+                person,
+                new BallotEntry(
+                        people.getFirst(),
+                        person,
+                        List.of(1),
+                        false,
+                        new BallotEntry.Exclusion("Same card", NOON)));
         enter(1, false, 1);
         enter(2, false, 1);
         runTo(Step.LISTED);
@@ -392,7 +404,12 @@ class BallotTest {
 
         runTo(Step.SERVING);
 
-        assertThat(tables.list).filteredOn(it -> it.contains("EXCLUDED")).hasSize(1);
+        assertThat(tables.list)
+                .filteredOn(it -> it.contains("EXCLUDED"))
+                .singleElement()
+                .asString()
+                .contains(json("'state':'EXCLUDED','excludedAt':'%s'".formatted(NOON)))
+                .doesNotContain("Same card");
         assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(1, 0);
         assertThat(ordered()).containsExactly("2:[1]");
         assertThat(notices)
@@ -520,7 +537,7 @@ class BallotTest {
         assertThat(replan(longer)).isEmpty();
         assertThat(replan(early.withQuantity(3))).isEmpty();
 
-        assertThat(offer.first().plan()).isEqualTo(longer);
+        assertThat(offer.first().plan()).isEqualTo(longer.orPayableWithin(records.timeToPay));
         assertThat(offer.first().growsTo()).isEqualTo(3);
     }
 
@@ -544,13 +561,144 @@ class BallotTest {
     void nothing_changes_after_its_time_or_once_the_list_is_being_written() {
         open(5);
         assertThat(rulesAt(ENTRIES_END).whyClosed()).contains(new Refusal.Ended(ENTRIES_END));
-        assertThat(rulesAt(ENTRIES_END).whyNoExclusions()).isEmpty();
-        assertThat(rulesAt(CLOSING).whyNoExclusions()).isPresent();
+        assertThat(rulesAt(ENTRIES_END).whyNoReadmissions()).isEmpty();
+        assertThat(rulesAt(CLOSING).whyNoReadmissions()).isPresent();
 
         runTo(Step.LISTING);
 
         assertThat(rulesAt(NOON).whyNot(List.of(3), _ -> 1)).isPresent();
-        assertThat(rulesAt(NOON).whyNoExclusions()).isPresent();
+        assertThat(rulesAt(NOON).whyNoReadmissions()).isPresent();
+        assertThat(rulesAt(NOON.minus(Duration.ofDays(1))).whyNoExclusions()).isPresent();
+    }
+
+    @Test
+    void exclusions_end_while_their_customers_can_still_object() {
+        open(5);
+        var last = CLOSING.minus(Duration.ofHours(1));
+        var dayLater = ENTRIES_END.plus(Duration.ofDays(1));
+
+        assertThat(rulesAt(last.minusSeconds(1)).whyNoExclusions()).isEmpty();
+        assertThat(rulesAt(last).whyNoExclusions()).isPresent();
+        assertThat(new BallotTerms(ENTRIES_END, dayLater, dayLater, null, null).exclusionsUntil())
+                .isEqualTo(ENTRIES_END.plus(Duration.ofHours(12)));
+    }
+
+    @Test
+    void from_the_first_entry_on_the_terms_change_only_in_the_entrants_favour() {
+        var online = OfferedWay.toAll(WayToPay.PROVIDER);
+        var forClub = new OfferedWay(WayToPay.AT_PICKUP, List.of(new UUID(4, 1)));
+        var forAll = OfferedWay.toAll(WayToPay.AT_PICKUP);
+        open(4);
+        assertThat(replan(paidWithin(Duration.ofHours(3), online, forClub).withQuantity(3)))
+                .isEmpty();
+        enter(0, false, 1);
+        var promised = offer.first().plan();
+
+        assertThat(worsenedBy(paidWithin(Duration.ofSeconds(5), online, forClub)))
+                .isEqualTo("paymentWindow");
+        assertThat(worsenedBy(paidWithin(Duration.ofHours(3), online))).isEqualTo("waysToPay");
+        assertThat(worsenedBy(promised.between(NOON, END.minusSeconds(1)))).isEqualTo("endsAt");
+        assertThat(worsenedBy(promised.withQuantity(1))).isEqualTo("quantity");
+        assertThat(offer.first().plan()).isEqualTo(promised);
+
+        assertThat(replan(paidWithin(Duration.ofHours(4), online, forAll))).isEmpty();
+        assertThat(worsenedBy(paidWithin(Duration.ofHours(4), online, forClub)))
+                .isEqualTo("waysToPay");
+        assertThat(writeOff(1)).isEmpty();
+        runTo(Step.LISTED);
+        assertThat(tables.list.getLast())
+                .contains(
+                        json("'quantity':2,'price':29000,'perCustomer':3,'writtenOff':1"),
+                        json("'paymentSeconds':14400,'waysToPay':['PROVIDER','AT_PICKUP']"));
+        assertThat(worsenedBy(offer.first().plan().withQuantity(1))).isEqualTo("quantity");
+        assertThat(replan(paidWithin(null))).isEmpty();
+        assertThat(worsenedBy(paidWithin(null, online))).isEqualTo("waysToPay");
+    }
+
+    @Test
+    void the_shops_setting_cannot_shorten_the_time_to_pay_of_an_open_ballot() {
+        open(1);
+        enter(0, false, 1);
+
+        records.timeToPay = Duration.ofMinutes(1);
+
+        assertThat(worsenedBy(paidWithin(null))).isEqualTo("paymentWindow");
+        runTo(Step.SERVING);
+        assertThat(orders).extracting(Order::reservationWindow).containsExactly(Duration.ofDays(1));
+    }
+
+    @Test
+    void a_ballot_cannot_be_closed_while_a_lot_waits_for_a_bottle_that_may_come_back() {
+        open(1);
+        enter(0, false, 1);
+        enter(1, false, 1);
+        runTo(Step.SERVING);
+        assertThat(command(OfferRules::close)).isPresent();
+
+        records.wonOrders.put(
+                orderOf(0).id(),
+                new WonOrder(
+                        OrderStatus.CANCELLED, CancelReason.OPERATOR, DRAW, DRAW, 1, 0, 0, 0, 0));
+        for (int i = 0; i < 10 && orders.size() < 2; i++) {
+            assertThat(command(OfferRules::close)).as("the next lot has no order yet").isPresent();
+            step();
+        }
+
+        assertThat(ordered()).containsExactly("0:[1]", "1:[1]");
+        assertThat(command(OfferRules::close)).isEmpty();
+    }
+
+    @Test
+    void winners_whose_bottles_are_lost_are_told_so_and_not_that_they_did_not_win() {
+        open(4);
+        enter(0, true, 2);
+        enter(1, false, 1);
+        enter(2, false, 1);
+        enter(3, false, 1);
+        runTo(Step.LISTED);
+
+        assertThat(writeOff(2)).isEmpty();
+        then(it -> {
+            it.first().shrinkage = it.first().shrinkage.soldAtCounter(1);
+            it.first().keepOpen();
+        });
+        runTo(Step.SERVING);
+
+        assertThat(ordered()).containsExactly("0:[1]");
+        assertThat(notices)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
+                .containsExactlyInAnyOrder(
+                        new BallotWinReduced(ID, people.get(0), 1, "Rare", true, END, DRAW, TITLE),
+                        new BallotWinReduced(ID, people.get(1), 1, "Rare", false, END, DRAW, TITLE),
+                        new BallotWinReduced(ID, people.get(2), 1, "Rare", false, END, DRAW, TITLE),
+                        new QueueEvent.BallotLost(
+                                ID, people.get(3), 0, "Rare", END, false, DRAW, TITLE));
+    }
+
+    private SalePlan paidWithin(Duration window, OfferedWay... ways) {
+        var plan = offer.first().plan();
+        return new SalePlan(
+                plan.name(),
+                WINE,
+                plan.quantity(),
+                PRICE,
+                NOON,
+                END,
+                3,
+                false,
+                null,
+                List.of(),
+                window,
+                Safeguards.NONE,
+                null,
+                List.of(ways),
+                4,
+                plan.ballot());
+    }
+
+    /// Returns the term because of which the plan is refused.
+    private String worsenedBy(SalePlan next) {
+        return ((Refusal.AgainstEntrants) replan(next).orElseThrow()).term();
     }
 
     /// A person can ask for three units of each wine, and has to ask for four bottles.
@@ -616,6 +764,7 @@ class BallotTest {
     private BallotEntry enter(int person, boolean acceptsFewer, Integer... units) {
         var entry = BallotEntry.of(ID, people.get(person), List.of(units), acceptsFewer);
         tables.entries.put(entry.person(), entry);
+        records.participants.add(entry.customerId());
         return entry;
     }
 
@@ -743,6 +892,7 @@ class BallotTest {
     private <R> R change(Function<LockedOffer, R> rule) {
         var locked = new LockedOffer(offer, _ -> records, records.context());
         var result = rule.apply(locked);
+        locked.finish();
         offer = locked.current();
         orders.addAll(locked.first().effects.placedOrders());
         notices.addAll(locked.first().effects.notices());

@@ -41,29 +41,27 @@ class PoolRulesTest {
 
     @Test
     void a_wider_lottery_needs_the_units_earlier_and_is_not_cut_short() {
-        var safeguards = new Safeguards(Duration.ofSeconds(61), null, null, null);
-        var wide =
-                new SalePlan(
-                        "Noon",
-                        WINE,
-                        5,
-                        PRICE,
-                        NOON,
-                        END,
-                        1,
-                        false,
-                        null,
-                        List.of(),
-                        null,
-                        safeguards,
-                        null,
-                        List.of(),
-                        0,
-                        null);
-        var stored = planned(RELEASE).then(it -> it.planning().replan(wide)).earmarked(5);
+        var stored =
+                planned(RELEASE).then(it -> it.planning().replan(withWideLottery())).earmarked(5);
 
         assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(65));
         assertThat(stored.whenDue().allotted().change(LockedSale::open)).isPresent();
+    }
+
+    @Test
+    void a_lottery_whose_lots_wait_is_neither_closed_nor_made_smaller() {
+        var stored = planned(RELEASE).then(it -> it.planning().replan(withWideLottery()));
+        stored.earmarked(5).whenDue().allotted().hasWaitingCustomers = true;
+        var smaller = stored.sale.plan().withQuantity(1);
+
+        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().replan(smaller)))
+                .containsInstanceOf(Refusal.AgainstEntrants.class);
+        assertThat(stored.<Optional<Refusal>>change(it -> it.offer.rules().close()))
+                .containsInstanceOf(Refusal.AgainstEntrants.class);
+
+        stored.hasWaitingCustomers = false;
+        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().replan(smaller))).isEmpty();
+        assertThat(stored.<Optional<Refusal>>change(it -> it.offer.rules().close())).isEmpty();
     }
 
     @Test
@@ -96,9 +94,9 @@ class PoolRulesTest {
         var wanted = plan(8).between(NOON, later);
         var stored = open(RELEASE).then(it -> it.planning().replan(wanted));
 
-        assertThat(stored.sale.plan()).isEqualTo(plan(5));
+        assertThat(stored.sale.plan()).isEqualTo(plan(5).orPayableWithin(stored.timeToPay));
         assertThat(stored.allotted().then(it -> it.planning().replan(wanted)).sale.plan())
-                .isEqualTo(wanted);
+                .isEqualTo(wanted.orPayableWithin(stored.timeToPay));
         assertThat(stored.pool).endsWith("grown by 3", "closes at " + later);
         assertThat(stored.sale.dueAt()).isEqualTo(later);
     }
@@ -200,5 +198,26 @@ class PoolRulesTest {
 
     private static Wish wish(CustomerId customer, int quantity) {
         return new Wish(customer.value(), ID, customer, quantity, NOON, null, null);
+    }
+
+    private static SalePlan withWideLottery() {
+        var safeguards = new Safeguards(Duration.ofSeconds(61), null, null, null);
+        return new SalePlan(
+                "Noon",
+                WINE,
+                5,
+                PRICE,
+                NOON,
+                END,
+                1,
+                false,
+                null,
+                List.of(),
+                null,
+                safeguards,
+                null,
+                List.of(),
+                0,
+                null);
     }
 }

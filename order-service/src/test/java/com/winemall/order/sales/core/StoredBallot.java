@@ -116,6 +116,13 @@ final class StoredBallot implements BallotRecords {
     }
 
     @Override
+    public List<BallotLot> wonBy(Collection<CustomerId> customers) {
+        return lots.values().stream()
+                .filter(it -> it.won() > 0 && customers.contains(it.customerId()))
+                .toList();
+    }
+
+    @Override
     public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
         return of(item).filter(StoredBallot::awaitsOrder).toList().reversed().stream()
                 .limit(max)

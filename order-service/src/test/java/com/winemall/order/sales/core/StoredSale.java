@@ -98,10 +98,12 @@ final class StoredSale implements SaleRecords, ReleasePools {
     UnitsLeft unitsLeft = new UnitsLeft(0, false);
     int unitsAllowed = Integer.MAX_VALUE;
     ClosedDays closedDays = ClosedDays.NONE;
+    Duration timeToPay = Duration.ofDays(1);
     int openOrders;
     int takenFromPool;
     boolean isTransferTarget;
     boolean hasUndecidedOrders;
+    boolean hasWaitingCustomers;
     boolean isPoolClosed;
     boolean isPoolPaused;
 
@@ -260,7 +262,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
                                                 Order::id,
                                                 it -> Math.min(it.units(), unitsAllowed))),
                 _ -> packSize,
-                closedDays);
+                closedDays,
+                timeToPay);
     }
 
     void store(SaleEffects effects) {
@@ -314,6 +317,11 @@ final class StoredSale implements SaleRecords, ReleasePools {
     @Override
     public boolean hasCustomers() {
         return !orders.isEmpty() || !participants.isEmpty();
+    }
+
+    @Override
+    public boolean hasWaitingCustomers() {
+        return hasWaitingCustomers;
     }
 
     @Override

@@ -29,7 +29,8 @@ class SaleEntriesTest {
                     null,
                     null,
                     null,
-                    new AgeCheck(() -> AdultsOnly.ORDER));
+                    new AgeCheck(() -> AdultsOnly.ORDER),
+                    null);
 
     @ParameterizedTest
     @CsvSource({"false, true, ADULT_CHECK_REQUIRED", "true, false, EMAIL_NOT_CONFIRMED"})

@@ -376,7 +376,14 @@ public final class BotsDemo extends Demo {
 
     /// Runs the published verifier, with a winner's receipt and the hash from before the start.
     private void closeAndVerify(Release release) throws InterruptedException, IOException {
-        mall.post(release.path() + "/close", admin, Map.of()).expect(200);
+        // A lottery whose lots wait in the queue can end early only by being called off.
+        if (mall.post(release.path() + "/close", admin, Map.of()).status() == 409) {
+            mall.post(
+                            release.path() + "/cancellation",
+                            admin,
+                            Map.of("message", "The round is over."))
+                    .expect(200);
+        }
         await(
                 "its log is published",
                 () -> mall.get(release.path() + "/admissions", null).status() == 200);

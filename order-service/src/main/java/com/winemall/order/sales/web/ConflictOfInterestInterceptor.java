@@ -1,0 +1,148 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.StaffDecisions;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/// Refuses the decisions of staff about a release or a ballot that they have entered, and records
+/// all others, so that their makers cannot enter afterwards. Each call that changes a sale or one
+/// of its orders is a decision unless it is listed here, so a new call needs no code for this.
+@Component
+class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigurer {
+
+    private static final String EVENT = "/api/events/{id}";
+    private static final String ORDER = "/api/orders/{id}";
+    private static final String CLEARANCE = ORDER + "/clearance";
+
+    /// A member's own entry, and the cellar's work, which gives no bottle to another customer.
+    private static final String[] NO_DECISIONS = {
+        EVENT + "/entries/**",
+        EVENT + "/wishes/me",
+        ORDER + "/quotes",
+        ORDER + "/money-entries",
+        ORDER + "/packing",
+        ORDER + "/readiness",
+        ORDER + "/shipment",
+        ORDER + "/delivery",
+        ORDER + "/collection"
+    };
+
+    /// What a member does to an own order like any customer.
+    private static final Set<String> AS_CUSTOMER =
+            Set.of(
+                    ORDER + "/address",
+                    ORDER + "/box",
+                    ORDER + "/cancellation",
+                    ORDER + "/fulfilment",
+                    ORDER + "/payment",
+                    ORDER + "/payment-extensions",
+                    ORDER + "/payment-sessions",
+                    ORDER + "/way-to-pay",
+                    ORDER + "/withdrawals");
+
+    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final String DECISION = ConflictOfInterestInterceptor.class.getName();
+
+    private final StaffDecisions decisions;
+    private final FreshIds ids;
+
+    ConflictOfInterestInterceptor(StaffDecisions decisions, FreshIds ids) {
+        this.decisions = decisions;
+        this.ids = ids;
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(this)
+                .addPathPatterns(EVENT + "/**", ORDER + "/**", "/repairs/orders/{id}/**")
+                .excludePathPatterns(NO_DECISIONS);
+    }
+
+    @Override
+    public boolean preHandle(
+            HttpServletRequest request, HttpServletResponse response, Object handler) {
+        if (!READING.contains(request.getMethod())) {
+            Caller.currentStaff()
+                    .ifPresent(staff -> idIn(request).ifPresent(id -> check(request, staff, id)));
+        }
+        return true;
+    }
+
+    private void check(HttpServletRequest request, Caller staff, UUID id) {
+        var call =
+                String.valueOf(
+                        request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
+        if (call.startsWith(EVENT)) {
+            decide(request, staff, new SaleId(id));
+            return;
+        }
+        decisions
+                .openOrder(new OrderId(id))
+                .ifPresent(order -> {
+                    boolean isOwn = order.customerId().equals(staff.id());
+                    // The buyer in a release has paid by then, and no longer counts as an entrant.
+                    if (isOwn && call.equals(CLEARANCE)) {
+                        throw conflict();
+                    }
+                    if (!isOwn || !AS_CUSTOMER.contains(call)) {
+                        decide(request, staff, order.offerId());
+                    }
+                });
+    }
+
+    /// The decision is recorded first, so that no entry can slip in while it is carried out.
+    private void decide(HttpServletRequest request, Caller staff, SaleId offer) {
+        var decision = ids.next();
+        if (!decisions.add(decision, offer, staff.id())) {
+            throw conflict();
+        }
+        request.setAttribute(DECISION, decision);
+    }
+
+    @Override
+    public void afterCompletion(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            Object handler,
+            @Nullable Exception failure) {
+        if (request.getAttribute(DECISION) instanceof UUID decision
+                && HttpStatusCode.valueOf(response.getStatus()).is4xxClientError()) {
+            decisions.remove(decision);
+        }
+    }
+
+    /// Reads the id as Spring does for the controller, which refuses an invalid one.
+    private static Optional<UUID> idIn(HttpServletRequest request) {
+        try {
+            return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE)
+                                    instanceof Map<?, ?> variables
+                            && variables.get("id") instanceof String id
+                    ? Optional.of(UUID.fromString(id.trim()))
+                    : Optional.empty();
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static ProblemException conflict() {
+        return new ProblemException(
+                SaleProblem.CONFLICT_OF_INTEREST,
+                "You have entered this event; ask another member of staff to decide");
+    }
+}
