@@ -1118,6 +1118,7 @@ export interface components {
             drawAt: string;
             entries: number;
             entriesUntil: string;
+            exclusionsUntil: string;
             listClosedAt?: string;
             listClosesAt: string;
             listHash?: string;
@@ -1619,6 +1620,7 @@ export interface components {
             uri: string;
         };
         EntryItem: {
+            lost?: number;
             orderId?: string;
             place?: number;
             position?: number;
@@ -1630,6 +1632,7 @@ export interface components {
             acceptsFewer?: boolean;
             drawAt?: string;
             excluded?: boolean;
+            exclusionReason?: string;
             items?: components["schemas"]["EntryItem"][];
             lotReceipt?: string;
             number?: number;
@@ -2231,6 +2234,9 @@ export interface components {
             productId: string;
             quantity: number;
             tiers?: components["schemas"]["ItemTier"][];
+        };
+        NewExclusion: {
+            reason: string;
         };
         NewFulfilment: {
             address?: components["schemas"]["NewAddress"];
@@ -5479,6 +5485,11 @@ export interface operations {
             path: {
                 id: string;
                 customerId: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["NewExclusion"];
             };
         };
         responses: {

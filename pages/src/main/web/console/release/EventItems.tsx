@@ -106,7 +106,11 @@ function Bottles({ event, item, reload }: ItemProps) {
   );
 }
 
-function Changes({ event: { id }, item: { productId, quantity, status }, reload }: ItemProps) {
+function Changes({
+  event: { id, ballot },
+  item: { productId, quantity, status },
+  reload,
+}: ItemProps) {
   const receive = async ({ received, reference }: Fields<"received" | "reference">) => {
     const body = { quantity: Number(received), reference, eventId: id };
     await call("POST", apiPath("/api/products/{id}/receipts", { id: productId }), { body });
@@ -135,7 +139,7 @@ function Changes({ event: { id }, item: { productId, quantity, status }, reload 
           name="total"
           type="number"
           label={text.offer.total}
-          hint={text.moreBottlesHint}
+          hint={ballot ? text.ballot.bottlesHint : text.moreBottlesHint}
           min={1}
           defaultValue={String(quantity)}
           required

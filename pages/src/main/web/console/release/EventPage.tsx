@@ -60,7 +60,7 @@ export function EventPage({ id }: { id: string }) {
       <EventItems event={it} reload={event.reload} />
       {it.ballot?.stage === "DRAWN" && <Winners of={id} />}
       {it.ballot && it.ballot.stage !== "PLANNED" && (
-        <RelatedEntries of={id} isListOpen={!it.ballot.listHash && it.status !== "CLOSED"} />
+        <RelatedEntries event={it} ballot={it.ballot} />
       )}
       {it.status !== "CLOSED" && <ReleaseLink of={id} />}
       {it.status !== "SCHEDULED" && it.safeguards?.reviewed && <Reviews of={id} />}

@@ -68,12 +68,13 @@ const ReleaseFields = ({ form }: Props) => (
 /** The fields that can still be changed when a release has opened. */
 export const OpenedFields = ({ form, quantity }: Props & { quantity: number }) => (
   <>
+    <p class="soft">{text.plan.promised({ isBallot: form.typed.kind === "BALLOT" })}</p>
     {form.typed.items.length === 1 && (
       <Field
         {...boundItem(form, 0, "quantity")}
         type="number"
         label={text.bottles}
-        hint={text.moreBottlesHint}
+        hint={form.typed.kind === "BALLOT" ? text.ballot.bottlesHint : text.moreBottlesHint}
         min={Math.min(1, quantity)}
         required
       />

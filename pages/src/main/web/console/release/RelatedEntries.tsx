@@ -1,12 +1,16 @@
 import { useState } from "preact/hooks";
-import type { Api } from "../../common/api";
+import type { Api, BallotView, SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
+import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
+import { Field, type Fields } from "../../common/Field";
+import { dayAndTime } from "../../common/format";
 import { Pagination } from "../../common/Pagination";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import { Action } from "../Action";
 import { Head, Table } from "../Board";
 import paths from "../paths.json";
 import { Section } from "../Section";
@@ -14,12 +18,16 @@ import { staff } from "../staff";
 import { text } from "../text";
 
 type Entry = Api["RelatedEntry"];
+type Times = { mayExclude: boolean; isListOpen: boolean };
 
 /**
  * Shows the entries of a ballot that one person may have made with several accounts. Each request
  * compares all entries, so the list is not polled.
  */
-export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen: boolean }) {
+export function RelatedEntries({ event, ballot }: { event: SaleEvent; ballot: BallotView }) {
+  const { id } = event;
+  const isListOpen = !ballot.listHash && event.status !== "CLOSED";
+  const mayExclude = useSecondsLeft(ballot.exclusionsUntil) > 0 && isListOpen;
   const page = Number(useQuery()[0].get("related") ?? 0);
   const { data, isAway, problem } = useLoaded(
     apiPath("/api/events/{id}/related-entries", { id, page, size: 100 }),
@@ -33,7 +41,11 @@ export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen:
       <Failure of={problem} />
       {data && (
         <p class="soft">
-          {entries.length === 0 ? words.none : isListOpen ? words.detail : words.closed}
+          {entries.length === 0
+            ? words.none
+            : isListOpen
+              ? words.detail({ until: dayAndTime(ballot.exclusionsUntil) })
+              : words.closed}
         </p>
       )}
       {entries.length > 0 && (
@@ -59,7 +71,12 @@ export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen:
                       <div>{entry.email}</div>
                     </td>
                     <td>
-                      <Exclusion id={id} entry={entry} isListOpen={isListOpen} />
+                      <Exclusion
+                        id={id}
+                        entry={entry}
+                        mayExclude={mayExclude}
+                        isListOpen={isListOpen}
+                      />
                     </td>
                   </tr>
                 ))}
@@ -74,28 +91,38 @@ export function RelatedEntries({ of: id, isListOpen }: { of: string; isListOpen:
   );
 }
 
-function Exclusion({ id, entry, isListOpen }: { id: string; entry: Entry; isListOpen: boolean }) {
+function Exclusion({ id, entry, mayExclude, isListOpen }: { id: string; entry: Entry } & Times) {
   // A decision is shown until the entry is loaded again.
   const [decision, setDecision] = useState<{ about: Entry; excludedBy: string | undefined }>();
   const { excludedBy } = decision?.about === entry ? decision : entry;
   const { isBusy, problem, run } = useAction();
   const words = text.ballot.related;
-  const decide = async () => {
-    const { customerId } = entry;
-    const path = apiPath("/api/events/{id}/exclusions/{customerId}", { id, customerId });
-    await (excludedBy ? call("DELETE", path) : call("PUT", path));
-    setDecision({ about: entry, excludedBy: excludedBy ? undefined : staff.get()!.name });
+  const { customerId } = entry;
+  const path = apiPath("/api/events/{id}/exclusions/{customerId}", { id, customerId });
+  const exclude = async (body: Fields<"reason">) => {
+    await call("PUT", path, { body });
+    setDecision({ about: entry, excludedBy: staff.get()!.name });
+  };
+  const readmit = async () => {
+    await call("DELETE", path);
+    setDecision({ about: entry, excludedBy: undefined });
   };
   return (
     <div class="row">
-      {isListOpen && (
+      {mayExclude && !excludedBy && (
+        <Action title={words.exclude} button={words.excludeNow} isDangerous action={exclude}>
+          <p>{words.excludeDetail({ name: entry.name ?? text.hasLeft })}</p>
+          <Field name="reason" label={words.reason} maxLength={500} required />
+        </Action>
+      )}
+      {isListOpen && excludedBy && (
         <button
           class="button"
           type="button"
           aria-disabled={isBusy}
-          onClick={() => void run(decide)}
+          onClick={() => void run(readmit)}
         >
-          {excludedBy ? words.readmit : words.exclude}
+          {words.readmit}
         </button>
       )}
       <span class={excludedBy ? "badge danger" : "badge success"}>

@@ -5,7 +5,7 @@ import type { BallotView, Entry } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
-import { ordinal } from "../../common/format";
+import { dayAndTime, ordinal } from "../../common/format";
 import { useChanges } from "../../common/live";
 import { logInFirst } from "../../common/member";
 import { freshKey, repeatWhileAway } from "../../common/postOnce";
@@ -65,7 +65,13 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   return (
     <>
       {own.problem?.status !== 404 && <Failure of={own.problem} />}
-      {entry?.excluded && <p class="notice warning">{text.excluded}</p>}
+      {entry?.excluded && (
+        <p class="notice warning">
+          {text.excluded}{" "}
+          {entry.exclusionReason && text.exclusionReason({ reason: entry.exclusionReason })}{" "}
+          {!ballot.listHash && text.canReadmit({ until: dayAndTime(ballot.listClosesAt) })}
+        </p>
+      )}
       <BallotStatus event={event} ballot={ballot} entry={entry} RemindMe={RemindMe}>
         <button class="button" type="button" onClick={toggleChange}>
           {isChanging ? text.stay : text.change}
@@ -99,7 +105,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
 /** What the customer has asked for of one wine and, after the draw, their place and their win. */
 function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
   const units = (count: number) => ({ units: messages.units({ count, pack: item.wine.packSize }) });
-  const { quantity, place, won, orderId } =
+  const { quantity, place, won, lost, orderId } =
     entry?.items?.find((it) => it.productId === item.productId) ?? {};
   return (
     <>
@@ -113,11 +119,13 @@ function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
       {place && (
         <p class="row">
           <span class={`badge ${won ? "success" : "ended"}`}>
-            {text.place({ place: ordinal(place) })} · {won ? text.won(units(won)) : text.notWon}
+            {text.place({ place: ordinal(place) })} ·{" "}
+            {won ? text.won(units(won)) : lost ? text.noBottle : text.notWon}
           </span>
           {orderId && <a href={`/orders/${orderId}`}>{releaseTexts.wish.order}</a>}
         </p>
       )}
+      {lost && <p>{text.bottlesLost(units(lost))}</p>}
     </>
   );
 }

@@ -37,6 +37,7 @@ export function BallotRules({ event, ballot }: { event: SaleEvent; ballot: Ballo
         {event.paymentWindow &&
           text.timeToPay({ window: duration(secondsOf(event.paymentWindow)) })}
       </p>
+      <p>{text.promised}</p>
       <p>{ballot.beacon ? text.beacon({ round: ballot.beacon.round }) : text.noBeacon}</p>
       {hash && (
         <p class="soft hash">

@@ -67,7 +67,12 @@ export function BallotStatus({ event, ballot, entry, RemindMe, children }: Props
       // The entry is still the one from before the draw, so the customer may have won.
       if (isIn && entry.outcome === "IN_LOTTERY") return <UnderWay {...text.drawing} />;
       return (
-        <StatusPanel title={isIn ? text.lost : text.drawn} settled>
+        <StatusPanel
+          title={
+            isIn ? (entry.items?.some((it) => it.lost) ? text.winLost : text.lost) : text.drawn
+          }
+          settled
+        >
           {isIn && event.status !== "CLOSED" && (
             <p>{text.mayFollow({ until: dayAndTime(event.endsAt) })}</p>
           )}

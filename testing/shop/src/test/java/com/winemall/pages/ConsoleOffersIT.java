@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ConsoleOffersIT extends ConsoleTest {
 
+    private static final String REASON = "Both accounts have the same address.";
     private static final Duration STAGE_LENGTH = Duration.ofMinutes(3);
 
     @Test
@@ -131,21 +132,27 @@ class ConsoleOffersIT extends ConsoleTest {
         var wine = merchant.addWine(3);
         var household = shop.newShoppers(2);
         household.forEach(it -> buy(it, wine, 1, DELIVERY));
-        var ballot = openBallot(List.of(wine));
+        var ballot = openBallot(List.of(wine), Duration.ofMinutes(70));
         household.forEach(it -> it.enter(ballot).expect(202));
         advanceTo(ballot, "entriesUntil", "REVIEW");
         logInAfresh();
         open("/console/events/" + ballot.id());
 
-        button("Exclude").first().click();
+        exclude(household.getFirst());
         assertThat(page.getByText("excluded by " + ADMINISTRATOR)).isVisible();
-        button("Exclude").click();
+        exclude(household.getLast());
         assertThat(button("Readmit")).hasCount(2);
         button(row(household.getFirst().login().email()), "Readmit").click();
         assertThat(button("Readmit")).hasCount(1);
         assertThat(merchant.read(ballot.path() + "/related-entries").findParents("excludedBy"))
                 .map(it -> it.get("email").asString())
                 .containsExactly(household.getLast().login().email());
+
+        household.getFirst().awaitMails("BALLOT_ENTRY_EXCLUDED", "BALLOT_ENTRY_READMITTED");
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.mailbox().to(household.getLast().login().email()))
+                                .anyMatch(mail -> mail.text().contains(REASON)));
 
         merchant.afterTest(() -> setBeaconDown(false));
         setBeaconDown(true);
@@ -189,6 +196,14 @@ class ConsoleOffersIT extends ConsoleTest {
         assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
     }
 
+    private void exclude(Shopper entrant) {
+        var row = row(entrant.login().email());
+        button(row, "Exclude").click();
+        row.getByLabel("Reason").fill(REASON);
+        button(row, "Exclude and send the email").click();
+        assertThat(button(row, "Readmit")).isVisible();
+    }
+
     private Sale planAllocation(List<Wine> wines) {
         var terms = items(wines, _ -> 6);
         terms.put("kind", "ALLOCATION");
@@ -196,16 +211,18 @@ class ConsoleOffersIT extends ConsoleTest {
     }
 
     /// Opens a ballot for one bottle of each wine.
-    private Sale openBallot(List<Wine> wines) {
+    private Sale openBallot(List<Wine> wines, Duration review) {
         var entriesUntil = shop.now().plus(STAGE_LENGTH);
+        var listClosesAt = entriesUntil.plus(review);
         var terms = items(wines, _ -> 1);
         terms.put("kind", "BALLOT");
         terms.put(
                 "ballot",
                 Map.of(
                         "entriesUntil", entriesUntil,
-                        "listClosesAt", entriesUntil.plus(STAGE_LENGTH),
-                        "drawAt", entriesUntil.plus(STAGE_LENGTH.multipliedBy(2))));
+                        "listClosesAt", listClosesAt,
+                        "drawAt", listClosesAt.plus(STAGE_LENGTH)));
+        terms.put("endsAt", listClosesAt.plus(Duration.ofHours(1)));
         var ballot = merchant.openSale(wines.getFirst(), 1, terms);
         merchant.afterTest(() -> callOff(ballot.path()));
         return ballot;
@@ -213,7 +230,7 @@ class ConsoleOffersIT extends ConsoleTest {
 
     /// Returns a ballot whose only entrant has won the last of its wines.
     private Sale drawnBallot(List<Wine> wines, Shopper winner) {
-        var ballot = openBallot(wines);
+        var ballot = openBallot(wines, STAGE_LENGTH);
         var entry = Map.of("items", List.of(wines.getLast().line(1)));
         winner.login().post(ballot.path() + "/entries", entry).expect(202);
         advanceTo(ballot, "listClosesAt", "LISTED");

@@ -155,6 +155,39 @@ class SeveralWinesPagesIT extends ShoppingTest {
         customer.entryIn(ballot).expect(404);
     }
 
+    @Test
+    void an_excluded_entrant_sees_the_reason_before_the_list_closes() {
+        var times =
+                Map.of(
+                        "entriesUntil", shop.now().plus(Duration.ofHours(2)),
+                        "drawAt", shop.now().plus(Duration.ofHours(3)));
+        var ballot =
+                merchant.openSale(
+                        merchant.addWine(1),
+                        1,
+                        Map.of(
+                                "kind",
+                                "BALLOT",
+                                "ballot",
+                                times,
+                                "endsAt",
+                                shop.now().plus(Duration.ofHours(4))));
+        customer.enter(ballot).expect(202);
+        var id = customer.login().get("/api/users/me").expect(200).body().get("id").asString();
+        merchant.login()
+                .put(
+                        ballot.path() + "/exclusions/" + id,
+                        Map.of("reason", "Two accounts have the same card."))
+                .expect(204);
+
+        open(ballot);
+
+        assertThat(page.locator("main .notice.warning"))
+                .containsText("Two accounts have the same card.");
+        assertThat(page.locator("main .notice.warning"))
+                .containsText("We can take the exclusion back until");
+    }
+
     /// Two customers want the only three bottles of a wine. Each has the page open, because either
     /// may lose.
     @Test

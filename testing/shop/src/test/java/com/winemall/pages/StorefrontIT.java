@@ -385,7 +385,7 @@ class StorefrontIT extends ShoppingTest {
                                                                 == 1)
                                                 .findAny(),
                                 Optional::isPresent);
-        merchant.post(release.path() + "/close", Map.of());
+        shop.advanceClockTo(release.endsAt());
         eventually()
                 .until(() ->
                         shop.gateway().get(release.path() + "/admissions", null).status() == 200);
@@ -925,12 +925,17 @@ class StorefrontIT extends ShoppingTest {
         return release;
     }
 
-    /// Plans a release that starts in two minutes, and returns when its lottery takes entries.
+    /// Plans a release that starts in two minutes and ends before a winner's time to pay does, and
+    /// returns when its lottery takes entries.
     private Sale openLottery(int bottles, Map<String, ?> safeguards) {
-        var terms = Map.of("safeguards", with(safeguards, Map.of("lotteryWindow", "PT10M")));
-        var release =
-                merchant.planSale(
-                        addWine(bottles), bottles, shop.now().plus(MINUTE.multipliedBy(2)), terms);
+        var start = shop.now().plus(MINUTE.multipliedBy(2));
+        var terms =
+                Map.of(
+                        "safeguards",
+                        with(safeguards, Map.of("lotteryWindow", "PT10M")),
+                        "endsAt",
+                        start.plus(MINUTE.multipliedBy(3)));
+        var release = merchant.planSale(addWine(bottles), bottles, start, terms);
         eventually().until(() -> merchant.read(release.path()).hasNonNull("lotteryHash"));
         return release;
     }
