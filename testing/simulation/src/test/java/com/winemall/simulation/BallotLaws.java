@@ -3,74 +3,180 @@ package com.winemall.simulation;
 import static com.winemall.simulation.SaleWorld.require;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.firstcome.pool.Lottery;
+import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.orders.core.LineItem;
-import com.winemall.order.sales.core.Ballot;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Offer;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
-/// What holds for every ballot after its end.
-record BallotLaws(SimulatedSale sale) {
+/// What holds for every ballot after its end: each bottle has gone where the published rules send
+/// it, or the [BallotVerifier] says that it has not.
+final class BallotLaws {
 
-    void check() {
-        var list = sale.ballot.progress().list();
-        if (list != null && sale.current().deletedAt() == null) {
-            require(
-                    list.lots() == sale.ballot.entries.size(),
-                    "the entries have changed after the list closed");
-            theResultFollowsFromTheList(list);
-        }
-        sale.ballot.entries.values().forEach(it -> hasOneOutcome(it.customerId()));
+    private final SimulatedSale sale;
+    private final SimulatedOrders orders;
+
+    /// The wines and persons of the orders from which staff have taken units.
+    private final Set<List<String>> takenByStaff = new HashSet<>();
+
+    /// The units of each wine that were written off before it ended.
+    private final Map<String, Integer> writtenOff = new HashMap<>();
+
+    /// The offer as the first entrant saw it.
+    private Offer promised;
+
+    BallotLaws(SimulatedSale sale, SimulatedOrders orders) {
+        this.sale = sale;
+        this.orders = orders;
     }
 
-    /// Draws again at one go, as a visitor would.
-    private void theResultFollowsFromTheList(Ballot.ClosedList list) {
-        var beacon = sale.ballot.progress().beacon();
-        require(
-                (beacon == null) == (BallotTerms.of(sale.offer()).beacon() == null),
-                "the draw did not wait for the beacon");
-        var seed =
-                sale.ballot.lottery().secret() + ":" + (beacon == null ? "" : beacon.randomness());
-        List<String> winners = new ArrayList<>();
+    /// Call it after each transaction of the sale, and after each entry.
+    void observe() {
+        if (sale.ballot.entries.isEmpty()) {
+            promised = null;
+        } else if (promised == null) {
+            promised = sale.offer();
+        }
         for (var item : sale.items()) {
-            int position = item.current().item().position();
-            int free = list.quantities().get(position);
-            var lots =
-                    sale.ballot.entries.values().stream()
-                            .filter(it -> it.units().get(position) > 0)
-                            .sorted(
-                                    Comparator.comparing(it ->
-                                            Lottery.hash(
-                                                    seed + ":" + item.wine() + ":" + it.person())))
-                            .toList();
-            for (var lot : lots) {
-                int asked = lot.units().get(position);
-                int units = lot.acceptsFewer() ? Math.min(asked, free) : asked;
-                if (units > 0
-                        && units <= free
-                        && Collections.frequency(winners, lot.person()) < winsMax()) {
-                    var line =
-                            "{\"productId\":\"%s\",\"place\":%d,\"person\":\"%s\",\"units\":%d,"
-                                    .formatted(
-                                            item.wine(),
-                                            lots.indexOf(lot) + 1,
-                                            lot.person(),
-                                            units);
-                    require(
-                            sale.ballot.result.get(winners.size()).startsWith(line),
-                            "the result lacks " + line);
-                    winners.add(lot.person());
-                    free -= units;
-                }
+            if (item.current().status() == SaleStatus.OPEN) {
+                writtenOff.put(item.wine().toString(), item.current().shrinkage().writtenOff());
             }
         }
-        require(sale.ballot.result.size() == winners.size() + 1, "the result has too many lines");
+    }
+
+    void staffHaveTakenFrom(Order order, LineItem line) {
+        takenByStaff.add(List.of(line.productId().toString(), personOf(order.customerId())));
+    }
+
+    /// @return the events in the outcomes, each with its author or else its reason
+    Set<String> check() {
+        sale.ballot.entries.values().forEach(it -> hasOneOutcome(it.customerId()));
+        if (sale.ballot.progress().list() == null || sale.current().deletedAt() != null) {
+            return Set.of();
+        }
+        var verifier = sale.verifyBallot();
+        theListHasWhatEntrantsWerePromised(verifier);
+        verifier.lots().forEach(this::theOutcomesTellWhatItsOrderHas);
+        require(
+                verifier.lots().filter(it -> it.ordered > 0).count()
+                        == sale.orders().stream().mapToLong(it -> it.lines().size()).sum(),
+                "a customer without a lot has got bottles");
+        require(
+                verifier.wines.values().stream().allMatch(it -> it.isClosed && it.free <= 0),
+                "the outcomes do not say where the rest has gone");
+        theVerifierReportsWhatStaffDid(verifier);
+        return verifier.events;
+    }
+
+    private void theListHasWhatEntrantsWerePromised(BallotVerifier verifier) {
+        require(
+                verifier.entries.stream()
+                        .map(it -> it.get("person").asString() + it.get("state").asString())
+                        .toList()
+                        .equals(
+                                sale.ballot.entries.values().stream()
+                                        .map(BallotLaws::asListed)
+                                        .toList()),
+                "the entries have changed after the list closed");
+        if (promised != null) {
+            var plan = promised.first().plan();
+            var timeToPay = Duration.ofSeconds(verifier.terms.get("paymentSeconds").asLong());
+            var end = Instant.parse(verifier.terms.get("endsAt").asString());
+            require(timeToPay.compareTo(plan.paymentWindow()) >= 0, "the time to pay was cut");
+            require(!end.isBefore(plan.endsAt()), "the end was brought forward");
+            require(BallotTerms.of(sale.offer()).equals(plan.ballot()), "the draw was changed");
+            promised.items()
+                    .forEach(it ->
+                            noUnitIsMissing(
+                                    it, verifier.terms.get("items").get(it.item().position())));
+        }
+    }
+
+    private void noUnitIsMissing(Sale offered, JsonNode listed) {
+        var lost = offered.shrinkage();
+        require(
+                offered.status() != SaleStatus.OPEN
+                        || sale.item(offered.id()).current().cancellation() != null
+                        || Stream.of("quantity", "writtenOff", "soldAtCounter")
+                                        .mapToInt(it -> listed.get(it).asInt())
+                                        .sum()
+                                >= offered.plan().quantity() + lost.writtenOff() + lost.taken(),
+                "the quantity was lowered");
+    }
+
+    private static String asListed(BallotEntry entry) {
+        return entry.person() + (entry.excluded() ? "EXCLUDED" : "ENTERED");
+    }
+
+    private void theOutcomesTellWhatItsOrderHas(BallotVerifier.Lot lot) {
+        var item = itemOf(lot.wine.id);
+        int ordered = 0;
+        int paid = 0;
+        for (var order : item.orders()) {
+            if (personOf(order.customerId()).equals(lot.person)) {
+                ordered += orders.unitsOrdered(order, item.wine());
+                paid += order.status().isPaid() ? item.lineOf(order).quantity() : 0;
+            }
+        }
+        require(
+                lot.ordered == ordered && lot.held == paid && (lot.isPaid || paid == 0),
+                "%s has ordered %d and paid %d".formatted(lot, ordered, paid));
+    }
+
+    /// It also must not accuse staff of what a customer did.
+    private void theVerifierReportsWhatStaffDid(BallotVerifier verifier) {
+        var reported = verifier.interventions.stream().map(BallotLaws::lotOf).toList();
+        require(reported.containsAll(takenByStaff), "staff have taken bottles unnoticed");
+        for (var line : verifier.interventions) {
+            require(
+                    !line.path("by").asString("").equals("STAFF")
+                            || takenByStaff.contains(lotOf(line))
+                            || itemOf(line.get("productId").asString()).current().cancellation()
+                                    != null,
+                    "staff did not do " + line);
+        }
+        for (var item : verifier.terms.get("items")) {
+            var wine = item.get("productId").asString();
+            int published =
+                    item.get("writtenOff").asInt()
+                            + verifier.interventions.stream()
+                                    .filter(it -> it.get("productId").asString().equals(wine))
+                                    .filter(it -> it.get("event").asString().equals("WRITTEN_OFF"))
+                                    .mapToInt(it -> it.get("units").asInt())
+                                    .sum();
+            require(
+                    published
+                            >= writtenOff.getOrDefault(wine, 0) + itemOf(wine).writtenOffInOrders(),
+                    "staff have written off bottles of " + wine + " unnoticed");
+        }
+    }
+
+    private static List<String> lotOf(JsonNode line) {
+        return Stream.of("productId", "person").map(it -> line.path(it).asString("")).toList();
+    }
+
+    private SimulatedItem itemOf(String wine) {
+        return sale.items().stream()
+                .filter(it -> it.wine().toString().equals(wine))
+                .findAny()
+                .orElseThrow();
+    }
+
+    private String personOf(CustomerId customer) {
+        return BallotVerifier.sha256(sale.current().id() + ":" + customer);
     }
 
     private void hasOneOutcome(CustomerId customer) {
@@ -85,8 +191,17 @@ record BallotLaws(SimulatedSale sale) {
                 customer + " has won " + wines);
         require(
                 !wines.isEmpty()
-                        || sale.notices().stream().anyMatch(it -> it.customerId().equals(customer)),
+                        || sale.ballot.former.contains(customer)
+                        || sale.notices().stream()
+                                .filter(BallotLaws::isResult)
+                                .anyMatch(it -> it.customerId().equals(customer)),
                 customer + " was not told the result");
+    }
+
+    private static boolean isResult(QueueEvent notice) {
+        return notice instanceof QueueEvent.BallotLost
+                || notice instanceof QueueEvent.BallotWinReduced
+                || notice instanceof QueueEvent.SaleCalledOff;
     }
 
     private int winsMax() {

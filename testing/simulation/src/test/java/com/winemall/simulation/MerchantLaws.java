@@ -55,6 +55,9 @@ final class MerchantLaws {
     private static final String OFFER =
             "Cancelling does not get around the minimum of an offer, and calling one wine off leaves the others.";
 
+    private static final String OUTCOMES =
+            "The published files of a ballot pass the verifier, whatever happens to its orders.";
+
     private static final String BALLOT =
             "A ballot gives a customer no more than the last entry asked for and the merchant allows.";
 
@@ -97,6 +100,7 @@ final class MerchantLaws {
         eachOrderHasItsBottles(inStore, spare);
         checkDeadlines();
         checkWins();
+        checkOutcomes();
     }
 
     // 1. No bottle is refunded or restocked twice, and what is shipped is what was paid for and not
@@ -743,6 +747,19 @@ final class MerchantLaws {
                         notes.customer,
                         asked,
                         won);
+            }
+        }
+    }
+
+    // 13. The published files of a ballot pass the verifier, whatever happens to its orders.
+
+    private void checkOutcomes() {
+        var sale = shop.sales.get(SaleKind.BALLOT);
+        if (sale != null && sale.ballot.progress().resultHash() != null) {
+            try {
+                sale.verifyBallot();
+            } catch (Violation rejected) {
+                throw new BrokenLaw(OUTCOMES, "%s.", rejected.getMessage());
             }
         }
     }

@@ -58,14 +58,32 @@ class SaleSimulation {
     }
 
     @Test
-    void a_ballot_follows_its_list_and_no_unit_is_promised_twice_or_lost() {
+    void each_bottle_of_a_ballot_follows_the_rules_or_the_verifier_says_otherwise() {
         simulate(
                 SaleKind.BALLOT,
                 "BALLOT PAID",
                 "BALLOT ENDED",
+                "BALLOT WRITTEN_OFF",
                 "BallotLost",
                 "BallotWinReduced",
                 "next lot",
+                "ORDERED",
+                "PAID",
+                "LAPSED",
+                "CANCELLED CUSTOMER",
+                "CANCELLED STAFF",
+                "CANCELLED SHOP",
+                "REFUNDED",
+                "PASSED_ON",
+                "PASSED_OVER WINS_MAX",
+                "PASSED_OVER ACCOUNT_DELETED",
+                "TAKEN_BACK",
+                "ADDED",
+                "WRITTEN_OFF",
+                "SOLD_AT_COUNTER",
+                "CLOSED ENDED",
+                "CLOSED CALLED_OFF",
+                "SHELVED",
                 "SaleCalledOff",
                 "several wines paid",
                 "kept without a wine that was called off",

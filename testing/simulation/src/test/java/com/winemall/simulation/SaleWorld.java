@@ -57,7 +57,8 @@ import java.util.function.Supplier;
 
 /// One simulated release, allocation or ballot of one to three wines, with one seed. Customers
 /// enter, wish, pay, cancel or sleep. The merchant changes, shrinks, closes, cancels or deletes the
-/// sale, and strangers order the same wine, during all kinds of failures.
+/// sale, and strangers order the same wine, during all kinds of failures. Every other ballot also
+/// has [SteeringStaff].
 final class SaleWorld {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
@@ -74,6 +75,7 @@ final class SaleWorld {
     private final SimulatedOrders orders;
     private final SimulatedOrchestrator orchestrator;
     private final SimulatedSale sale;
+    private final BallotLaws ballotLaws;
     private final Map<SaleId, SaleStatus> statuses = new HashMap<>();
     private int noticesSeen;
     private int strangers;
@@ -98,6 +100,7 @@ final class SaleWorld {
         var decider = new Decider(World.TIMES, new ChargeSettings(1));
         orchestrator = new SimulatedOrchestrator(network, skew(), decider, stock, coupons, orders);
         sale = new SimulatedSale(network, orders, stock, planOffer(kind), this::afterTransaction);
+        ballotLaws = new BallotLaws(sale, orders);
         stock.answersTo(orchestrator, sale);
         orders.tells(orchestrator, stock);
     }
@@ -108,6 +111,8 @@ final class SaleWorld {
         int minimum = random.nextInt(4) == 0 ? 2 + random.nextInt(3) : 0;
         int wines = 1 + random.nextInt(3);
         var ballot = kind == SaleKind.BALLOT ? planBallot(start) : null;
+        // A short time to pay lets a ballot pass its bottles on several times.
+        var timeToPay = ballot != null && random.nextBoolean() ? Duration.ofSeconds(20) : null;
         List<Sale> items = new ArrayList<>();
         for (int i = 0; i < wines; i++) {
             var wine = new ProductId(new UUID(0, 1 + i));
@@ -124,7 +129,7 @@ final class SaleWorld {
                             false,
                             null,
                             List.of(),
-                            null,
+                            timeToPay,
                             Safeguards.NONE,
                             null,
                             List.of(),
@@ -179,6 +184,10 @@ final class SaleWorld {
                                         inABallot(anyItem(), customer, 1 + random.nextInt(3))));
             }
             network.at(START.plus(network.some(150_000)), this::theBeaconAnswers);
+            var staff = new SteeringStaff(random, sale, orders, ballotLaws);
+            for (int i = random.nextBoolean() ? 30 : 0; i > 0; i--) {
+                network.at(START.plus(network.some(220_000)), () -> network.act(staff::act));
+            }
         }
         if (sale.current().isAllocation()) {
             network.act(() -> sale.changeOffer(this::changeTheList));
@@ -212,10 +221,11 @@ final class SaleWorld {
         sale.items().forEach(this::nothingIsLost);
         sale.items().forEach(this::everybodyWasTold);
         sale.items().forEach(this::aCancellationLeavesNothing);
+        var happened = happened();
         if (sale.current().isBallot()) {
-            new BallotLaws(sale).check();
+            happened.addAll(ballotLaws.check());
         }
-        return happened();
+        return happened;
     }
 
     private Set<String> happened() {
@@ -267,7 +277,7 @@ final class SaleWorld {
         if (!network.isTroubled() || random.nextInt(3) == 0) {
             network.act(sale.pool::write);
         }
-        if (network.isTroubled() || !isOver()) {
+        if (network.isTroubled() || !isOver() || sale.isBallotDue()) {
             network.after(TICK, this::tick);
         }
     }
@@ -403,7 +413,7 @@ final class SaleWorld {
                 false,
                 null,
                 List.of(),
-                null,
+                it.paymentWindow(),
                 Safeguards.NONE,
                 null,
                 List.of(),
@@ -514,6 +524,7 @@ final class SaleWorld {
     }
 
     private void afterTransaction() {
+        ballotLaws.observe();
         sale.items().forEach(this::nothingIsPromisedTwice);
         var mails =
                 sale.notices().stream()
@@ -605,8 +616,8 @@ final class SaleWorld {
     }
 
     private void nothingIsLost(SimulatedItem item) {
-        int sold = unitsOf(item, orders.all());
-        int kept = unitsOf(item, item.orders());
+        int sold = unitsOf(item, orders.all()) + item.writtenOffInOrders();
+        int kept = unitsOf(item, item.orders()) + item.writtenOffInOrders();
         require(item.unitsInOrders() == kept, "the sale counts units that its orders gave back");
         require(stock.held(item.wine()) == 0, stock.held(item.wine()) + " units are still held");
         require(

@@ -194,6 +194,10 @@ final class SimulatedItem implements SaleRecords {
                 .sum();
     }
 
+    int writtenOffInOrders() {
+        return orders().stream().mapToInt(it -> lineOf(it).writtenOff()).sum();
+    }
+
     Stream<CustomerId> entrants() {
         return ballot.entries.values().stream()
                 .filter(it -> it.units().get(sale.item().position()) > 0)

@@ -32,6 +32,7 @@ import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.orders.core.RefundSteps;
 import com.winemall.order.orders.core.ReturnedMoney;
 import com.winemall.order.orders.core.Withdrawal;
+import com.winemall.settings.TimesToPay;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Duration;
@@ -58,7 +59,6 @@ final class SimulatedOrders implements SimulatedService {
 
     private final Network network;
     private final Duration skew;
-    private final OrderSettings settings;
     private final SimulatedProvider provider;
     private final Consumer<Order> observer;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
@@ -79,6 +79,7 @@ final class SimulatedOrders implements SimulatedService {
     /// As `ShippingStop`: true from a rewind until the first audit after it.
     boolean isShippingStopped;
 
+    private OrderSettings settings;
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
     private Consumer<OrderEvent> mailer = _ -> {};
     private Consumer<Order> trigger = _ -> {};
@@ -456,6 +457,19 @@ final class SimulatedOrders implements SimulatedService {
 
     OrderTimes times() {
         return settings.times();
+    }
+
+    /// Changes the shop's time to pay for a sale that has none of its own.
+    void changeReservationWindow(Duration window) {
+        settings =
+                new OrderSettings(
+                        settings.times(),
+                        new TimesToPay(settings.timesToPay().paymentWindow(), window),
+                        settings.fulfilment(),
+                        settings.payments(),
+                        settings.mode(),
+                        settings.law(),
+                        settings.vat());
     }
 
     Duration reservationWindow() {

@@ -124,6 +124,7 @@ final class SimulatedSale implements SimulatedService {
         if (entryRules().whyNot(units, _ -> 1).isEmpty()) {
             var entry = BallotEntry.of(current().id(), customer, units, acceptsFewer);
             ballot.entries.put(entry.person(), entry);
+            observer.run();
         }
         return Following.nothing();
     }
@@ -131,8 +132,15 @@ final class SimulatedSale implements SimulatedService {
     Following withdrawFromBallot(CustomerId customer) {
         if (entryRules().whyClosed().isEmpty()) {
             ballot.withdraw(Set.of(customer));
+            observer.run();
         }
         return Following.nothing();
+    }
+
+    /// Call it only after the result is published.
+    BallotVerifier verifyBallot() {
+        return new BallotVerifier(
+                current().id().toString(), ballot.list, ballot.result, ballot.outcomes);
     }
 
     BallotEntryRules entryRules() {

@@ -1,0 +1,179 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.ReduceOrder;
+import com.winemall.order.sales.core.BallotEntry;
+import com.winemall.order.sales.core.BallotEntryRules;
+import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.OfferRules;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.simulation.SimulatedService.Following;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/// Staff who try every call that could move a ballot's bottles to another customer. The shop may
+/// refuse a call or publish it, and the [BallotLaws] accept nothing else. The [SaleWorld] adds
+/// write-offs, sales at the counter, call-offs, and orders from the shelf.
+record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, BallotLaws laws) {
+
+    private static final String NAME = "support";
+    private static final Order.Cancellation BY_STAFF =
+            new Order.Cancellation(CancelReason.OPERATOR, null);
+
+    Following act() {
+        return switch (random.nextInt(14)) {
+            case 0, 1, 2 -> changeTheTerms();
+            case 3 -> sale.command(OfferRules::close);
+            case 4 -> sale.command(random.nextBoolean() ? OfferRules::open : it -> it.delete(NAME));
+            case 5, 6 -> {
+                orders.changeReservationWindow(Duration.ofSeconds(5 + random.nextInt(100)));
+                yield Following.nothing();
+            }
+            case 7 -> withAny(List.copyOf(sale.ballot.entries.values()), this::excludeOrReadmit);
+            case 8 -> withAny(List.copyOf(sale.ballot.entries.values()), this::deleteTheAccount);
+            case 9 -> changeAnOrder((it, _) -> it.cancel(BY_STAFF));
+            case 10 -> changeAnOrder((it, unit) -> it.reductions().cancel(unit, BY_STAFF));
+            case 11, 12 -> changeAnOrder(this::refund);
+            default ->
+                    changeAnOrder((it, _) ->
+                            it.deadlines().extendTo(orders.now().plusSeconds(random.nextInt(90))));
+        };
+    }
+
+    /// Changes one term of all wines, for better or for worse.
+    private Following changeTheTerms() {
+        int term = random.nextInt(4);
+        int by = random.nextBoolean() ? 1 : -1;
+        var plans =
+                sale.items().stream().map(it -> changed(it.current().plan(), term, by)).toList();
+        return sale.command(it -> it.replan(plans, _ -> Leftover.FOR_SALE, NAME));
+    }
+
+    private SalePlan changed(SalePlan it, int term, int by) {
+        var window = it.paymentWindow() == null ? orders.reservationWindow() : it.paymentWindow();
+        var ballot = BallotTerms.of(sale.offer());
+        return new SalePlan(
+                it.name(),
+                it.productId(),
+                term == 0 ? Math.max(1, it.quantity() + by) : it.quantity(),
+                it.price(),
+                it.startsAt(),
+                term == 1 ? it.endsAt().plusSeconds(by * 15L) : it.endsAt(),
+                it.perCustomer(),
+                it.waitingLine(),
+                it.arrivalsPerSecond(),
+                it.tiers(),
+                term != 2
+                        ? it.paymentWindow()
+                        : by > 0 ? window.plusSeconds(10) : Duration.ofSeconds(5),
+                it.safeguards(),
+                it.message(),
+                it.waysToPay(),
+                it.minimumBottles(),
+                term == 3
+                        ? new BallotTerms(
+                                ballot.entriesUntil(),
+                                ballot.listClosesAt(),
+                                ballot.drawAt(),
+                                2 + by,
+                                ballot.beacon())
+                        : ballot);
+    }
+
+    /// As `EnterBallotHandler`. The simulated review takes seconds, so the clock of this request is
+    /// behind by the hour in which a customer can object.
+    private Following excludeOrReadmit(BallotEntry entry) {
+        var rules =
+                new BallotEntryRules(
+                        sale.offer(),
+                        sale.ballot.progress(),
+                        orders.now().minus(Duration.ofHours(1)));
+        if ((entry.excluded() ? rules.whyNoReadmissions() : rules.whyNoExclusions()).isEmpty()) {
+            sale.ballot.entries.put(
+                    entry.person(),
+                    new BallotEntry(
+                            entry.customerId(),
+                            entry.person(),
+                            entry.units(),
+                            entry.acceptsFewer(),
+                            entry.excluded()
+                                    ? null
+                                    : new BallotEntry.Exclusion("Related", orders.now())));
+        }
+        return Following.nothing();
+    }
+
+    private Following deleteTheAccount(BallotEntry entry) {
+        sale.ballot.former.add(entry.customerId());
+        var following = Following.nothing();
+        sale.orders().stream()
+                .filter(it -> it.customerId().equals(entry.customerId()))
+                .forEach(order -> following.and(change(order, (it, _) -> it.customerLeft())));
+        return following;
+    }
+
+    /// Staff may also claim that the customer has asked for the refund.
+    private void refund(LockedOrder order, List<OrderLine> unit) {
+        order.reductions()
+                .refund(
+                        new ReduceOrder(
+                                unit,
+                                null,
+                                "Asked for",
+                                null,
+                                random.nextBoolean(),
+                                new ReduceOrder.AmountFor.WholeOrder(),
+                                false,
+                                random.nextBoolean() ? ReturnReason.CHANGED_MIND : null));
+    }
+
+    private Following changeAnOrder(BiConsumer<LockedOrder, List<OrderLine>> call) {
+        var live = sale.orders().stream().filter(it -> !it.status().isEnded()).toList();
+        return withAny(live, order -> change(order, call));
+    }
+
+    /// Tells the laws which wines the call has taken from the order.
+    ///
+    /// @param call gets the order and one of its units
+    private Following change(Order before, BiConsumer<LockedOrder, List<OrderLine>> call) {
+        var lines = before.status().isEnded() ? List.<LineItem>of() : before.linesLeft();
+        return withAny(
+                lines,
+                chosen -> {
+                    var following =
+                            orders.change(
+                                    before.id(),
+                                    it ->
+                                            call.accept(
+                                                    it,
+                                                    List.of(new OrderLine(chosen.productId(), 1))));
+                    var after = orders.get(before.id());
+                    boolean isCancelled =
+                            after.status().isEnded()
+                                    || (before.cancellation() == null
+                                            && after.cancellation() != null);
+                    lines.stream()
+                            .filter(it ->
+                                    isCancelled
+                                            || sale.item(before.itemOf(it)).lineOf(after).quantity()
+                                                    < it.quantity())
+                            .forEach(it -> laws.staffHaveTakenFrom(before, it));
+                    return following;
+                });
+    }
+
+    private <T> Following withAny(List<T> candidates, Function<T, Following> call) {
+        return candidates.isEmpty()
+                ? Following.nothing()
+                : call.apply(candidates.get(random.nextInt(candidates.size())));
+    }
+}
