@@ -25,18 +25,25 @@ void main(String[] arguments) throws Exception {
             "the lottery has another secret than was announced");
     checkOrder(admissions, secret);
     if (arguments.length < 4) {
-        IO.println(admissions.size() + " admitted");
+        IO.println(
+                admissions.size()
+                        + " admitted; no lot or place of yours was checked, because no receipt was given");
         return;
     }
 
     var receipt = arguments[2].split("\\.");
-    require(isSigned(receipt, Files.readString(Path.of(arguments[3]))), "the receipt is not signed");
+    require(
+            isSigned(receipt, Files.readString(Path.of(arguments[3]))),
+            "the receipt is not signed");
     var claims = new String(decode(receipt[1]));
     require(event.equals(field(claims, "pool")), "the receipt is of another event");
     require(lotteryHash.equals(field(claims, "lotteryHash")), "the receipt has another lottery");
     if (!field(claims, "drawAt").isEmpty()) {
         var lots = Files.readAllLines(Path.of(arguments[1]).resolveSibling("lots.ndjson"));
-        IO.println(admissions.size() + " admitted; " + checkLot(event, claims, lots, admissions, secret));
+        IO.println(
+                admissions.size()
+                        + " admitted; "
+                        + checkLot(event, claims, lots, admissions, secret));
         return;
     }
     checkClaims(event, claims, admissions);
@@ -46,13 +53,15 @@ void main(String[] arguments) throws Exception {
 void checkHashes(String event, List<String> lines) throws Exception {
     var previous = sha256(event);
     for (int i = 0; i < lines.size(); i++) {
-        require(previous.equals(field(lines.get(i), "previous")), "line " + (i + 1) + " does not follow");
+        require(
+                previous.equals(field(lines.get(i), "previous")),
+                "line " + (i + 1) + " does not follow");
         previous = sha256(lines.get(i));
     }
 }
 
-/// Each wine has its own queue. So the order holds among the admissions of each wine, and among
-/// all that did not wait.
+/// Each wine has its own queue. So the order holds among the admissions of each wine, and among all
+/// that did not wait.
 ///
 /// @param secret empty for an event from before there were secrets
 void checkOrder(List<String> admissions, String secret) throws Exception {
@@ -80,7 +89,8 @@ void checkFollows(String above, String line, String name, String secret) throws 
     var arrived = Instant.parse(field(line, "arrivedAt"));
     require(!arrived.isBefore(before), name + " came before the one above it");
     require(
-            arrived.isAfter(before) || isBetter(field(above, "person"), field(line, "person"), secret),
+            arrived.isAfter(before)
+                    || isBetter(field(above, "person"), field(line, "person"), secret),
             name + " came with the one above it, and has a lower lot");
 }
 
@@ -90,7 +100,8 @@ void checkClaims(String event, String claims, List<String> admissions) throws Ex
             admissions.stream()
                     .filter(it -> mine.equals(field(it, "number")))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no admission has the number " + mine));
+                    .orElseThrow(
+                            () -> new IllegalStateException("no admission has the number " + mine));
     require(
             sha256(event + ":" + field(claims, "sub")).equals(field(line, "person")),
             "another admission has the number " + mine);
@@ -103,7 +114,8 @@ void checkClaims(String event, String claims, List<String> admissions) throws Ex
 /// Checks that the lot is in the log, and that the draw gave no worse lot as many units instead.
 ///
 /// @return what became of the lot
-String checkLot(String event, String claims, List<String> log, List<String> admissions, String secret)
+String checkLot(
+        String event, String claims, List<String> log, List<String> admissions, String secret)
         throws Exception {
     checkHashes(event, log);
     require(field(log.getLast(), "lots").equals("" + (log.size() - 1)), "lots are missing");
@@ -111,30 +123,36 @@ String checkLot(String event, String claims, List<String> log, List<String> admi
     var lots = having(log, "drawAt", field(claims, "drawAt"));
     var own = having(lots, "person", person);
     require(own.size() == 1, "the lot is not in the log");
-    if (!units(own.getFirst()).equals(units(claims))
-            || !field(own.getFirst(), "acceptsFewer").equals(field(claims, "acceptsFewer"))) {
-        return "the lot was given up, and taken again for another quantity";
-    }
+    require(
+            units(own.getFirst()).equals(units(claims))
+                    && field(own.getFirst(), "acceptsFewer").equals(field(claims, "acceptsFewer")),
+            "the lot is not in the log as the receipt describes it; use your last receipt");
     var state = field(own.getFirst(), "state");
-    if (!state.equals("DRAWN")) {
-        return state.equals("LEFT") ? "the lot was given up" : "the event closed before the draw";
-    }
+    require(!state.equals("LEFT"), "the lot was not drawn: the log says that you gave it up");
 
     var drawn = having(lots, "state", "DRAWN");
     int better = 0;
     for (var line : drawn) {
         better += isBetter(field(line, "person"), person, secret) ? 1 : 0;
     }
+    if (!state.equals("DRAWN")) {
+        // An event can close in the middle of its draw, but the draw skips no lot.
+        require(better == drawn.size(), "the lot was left out of its draw");
+        return "the event closed before the draw";
+    }
     if (having(admissions, "person", person).isEmpty()) {
         var missing = units(claims);
         for (var line : having(admissions, "admittedAt", field(claims, "drawAt"))) {
             if (!isBetter(field(line, "person"), person, secret)) {
-                missing.entrySet().removeIf(it -> units(line).getOrDefault(it.getKey(), 0) >= it.getValue());
+                missing.entrySet()
+                        .removeIf(it -> units(line).getOrDefault(it.getKey(), 0) >= it.getValue());
             }
         }
         // One missing wine explains why a lot for all or nothing has lost.
         require(
-                field(claims, "acceptsFewer").equals("true") ? missing.equals(units(claims)) : !missing.isEmpty(),
+                field(claims, "acceptsFewer").equals("true")
+                        ? missing.equals(units(claims))
+                        : !missing.isEmpty(),
                 "a worse lot was admitted instead");
     }
     return "the lot was number " + (better + 1) + " of the " + drawn.size() + " in its draw";

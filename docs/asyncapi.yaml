@@ -102,6 +102,12 @@ channels:
         $ref: "#/components/messages/AllocationEnding"
       AllocationWithdrawn:
         $ref: "#/components/messages/AllocationWithdrawn"
+      BallotEntered:
+        $ref: "#/components/messages/BallotEntered"
+      BallotEntryWithdrawn:
+        $ref: "#/components/messages/BallotEntryWithdrawn"
+      BallotListed:
+        $ref: "#/components/messages/BallotListed"
       BallotLost:
         $ref: "#/components/messages/BallotLost"
       BallotWinReduced:
@@ -3076,6 +3082,190 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
+    BallotEntered:
+      name: BallotEntered
+      description: "The customer has entered a ballot, or has changed the entry."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotEntered
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - items
+          - listClosesAt
+          - drawAt
+          - receipt
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: "`at` in microseconds since 1970, so that each change has a number of its own"
+          eventName:
+            type: string
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/EnteredItem"
+            description: the wines that the entry asks for
+          listClosesAt:
+            type: string
+            format: date-time
+          drawAt:
+            type: string
+            format: date-time
+          receipt:
+            type: string
+            description: a compact JWS with which the customer can prove the entry
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 7
+            eventName: "12월 배정"
+            items:
+              - wine:
+                  en: Château Margaux 2015
+                  ko: 샤또 마고 2015
+                quantity: 1
+                packSize: 6
+              - quantity: 2
+            listClosesAt: "2026-01-02T03:04:05.006007Z"
+            drawAt: "2026-01-02T03:30:00Z"
+            receipt: a.b.c
+            at: "2026-01-02T03:04:05.006007Z"
+    BallotEntryWithdrawn:
+      name: BallotEntryWithdrawn
+      description: The customer has withdrawn the entry to a ballot.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotEntryWithdrawn
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: '`at` in microseconds since 1970'
+          eventName:
+            type: string
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 8
+            eventName: "12월 배정"
+            at: "2026-01-02T03:04:05.006007Z"
+    BallotListed:
+      name: BallotListed
+      description: "The list of a ballot has closed, and has a line for the customer's entry."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: BallotListed
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - saleId
+          - customerId
+          - ticket
+          - eventName
+          - listHash
+          - drawAt
+          - receipt
+          - at
+        properties:
+          saleId:
+            $ref: "#/components/schemas/SaleId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          ticket:
+            type: integer
+            format: int64
+            description: "0: each customer is told once"
+          eventName:
+            type: string
+          listHash:
+            type: string
+            description: "the SHA-256 hash of the list's last line, in hexadecimal"
+          drawAt:
+            type: string
+            format: date-time
+          receipt:
+            type: string
+            description: a compact JWS of that hash
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            saleId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 0
+            eventName: "12월 배정"
+            listHash: c4
+            drawAt: "2026-01-02T03:30:00Z"
+            receipt: a.b.c
+            at: "2026-01-02T03:04:05.006007Z"
     BallotLost:
       name: BallotLost
       description: The customer's lot has won nothing in the draw of a ballot.
@@ -6779,6 +6969,21 @@ components:
           format: int64
           description: "the price of the wines, in minor units and before a coupon, from which delivery is free"
       description: "What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
+    EnteredItem:
+      type: object
+      required:
+        - quantity
+      properties:
+        wine:
+          $ref: "#/components/schemas/LocalizedText"
+        quantity:
+          type: integer
+          format: int32
+        packSize:
+          type: integer
+          format: int32
+          description: the bottles in one unit; absent for single bottles
+      description: What an entry asks of one wine of a ballot.
     Kind:
       type: string
       enum:

@@ -10289,6 +10289,8 @@ components:
           format: date-time
         listHash:
           type: string
+        listReceipt:
+          type: string
         stage:
           type: string
           enum:

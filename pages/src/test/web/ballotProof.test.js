@@ -3,10 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { h, render } from "preact";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { act } from "preact/test-utils";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { member } from "../../main/web/common/member";
+import { keepReceipt, keptReceipt } from "../../main/web/storefront/keptReceipt";
+import { ContradictedEntry } from "../../main/web/storefront/offer/ContradictedEntry";
 import { BallotProof } from "../../main/web/storefront/release/BallotProof";
 import { QUICKNET, verifyBallot } from "../../main/web/storefront/release/verifyBallot";
-import { keys, publish, REAL, sha256, SIMULATED } from "./publishedBallot";
+import { END, keys, publish, REAL, receiptOf, sha256, SIMULATED } from "./publishedBallot";
 
 const timeout = 30_000;
 vi.setConfig({ testTimeout: timeout });
@@ -15,23 +19,29 @@ async function* inPieces(text, size = 333) {
   for (let from = 0; from < text.length; from += size) yield text.slice(from, from + size);
 }
 
-function inPage({ event, list, result, receipt }, more = {}) {
+function inPage({ event, list, result, outcomes, receipts }, more = {}) {
   const seen = { listHash: event.ballot.listHash, at: 0 };
-  const files = { list: inPieces(list), result: inPieces(result) };
-  const evidence = { ...event, wines: ["red", "white"], seen, receipt, keys, ...files, ...more };
-  return verifyBallot(evidence, () => {});
+  const files = { list: inPieces(list), result: inPieces(result), outcomes: inPieces(outcomes) };
+  return verifyBallot({ event, seen, receipts, keys, sha256, ...files, ...more });
 }
 
-function inScript({ event, list, result }) {
+function inScript({ event, list, result, outcomes, receipts }) {
   const directory = mkdtempSync(join(tmpdir(), "ballot"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  const files = Object.entries({ event: JSON.stringify(event), list, result }).map(
-    ([name, text]) => {
-      writeFileSync(join(directory, name), text);
-      return join(directory, name);
-    },
-  );
-  return spawnSync(process.execPath, ["../docs/verify-ballot.mjs", ...files], { encoding: "utf8" });
+  const save = (name, text) => {
+    writeFileSync(join(directory, name), text);
+    return join(directory, name);
+  };
+  const files = Object.entries({ event: JSON.stringify(event), list, result, outcomes })
+    .filter(([, text]) => text !== undefined)
+    .map(([name, text]) => save(name, text));
+  const options = [
+    "--keys",
+    save("keys", JSON.stringify({ keys })),
+    ...receipts.flatMap((it) => ["--receipt", it]),
+  ];
+  const command = ["../docs/verify-ballot.mjs", ...files, ...options];
+  return spawnSync(process.execPath, command, { encoding: "utf8" });
 }
 
 test.each([
@@ -47,8 +57,8 @@ test.each([
     const verdict = await inPage(ballot);
     const script = inScript(ballot);
 
-    const places = [{ productId: "red", place: 3, of: 4, units: 1 }];
-    expect(verdict).toMatchObject({ isRight: true, lots: 5, excluded: 1, places, doubt });
+    expect(verdict).toMatchObject({ isRight: true, lots: 5, excluded: 1, doubt });
+    expect(script.stderr).toContain("Wine red: place 3 of 4 wins 1 unit.");
     expect(script).toMatchObject({ status: 0, stderr: expect.stringContaining(words) });
     expect(script.stdout).toContain(`red 3 ${verdict.own.person} 1\n`);
   },
@@ -69,7 +79,7 @@ test.each([
 ])("page and script notice %s", async (_, how, because, words) => {
   const ballot = publish(how);
 
-  expect(await inPage(ballot)).toEqual({ isRight: false, because });
+  expect(await inPage(ballot)).toMatchObject({ isRight: false, because });
   expect(inScript(ballot)).toMatchObject({ status: 1, stderr: expect.stringContaining(words) });
 });
 
@@ -80,7 +90,7 @@ test.each([
   const ballot = publish();
   ballot.list = change(ballot.list);
 
-  expect(await inPage(ballot)).toEqual({ isRight: false, because: "LIST_CHANGED" });
+  expect(await inPage(ballot)).toMatchObject({ isRight: false, because: "LIST_CHANGED" });
   expect(inScript(ballot).status).toBe(1);
 });
 
@@ -92,11 +102,184 @@ test.each([
   [{ lotteryHash: "other" }, "OTHER_LOTTERY"],
   [{ drawAt: "2023-01-01T00:00:00Z" }, "OTHER_TERMS"],
 ])("a receipt with %j contradicts the list", async (claims, because) => {
-  expect(await inPage(publish({ claims }))).toEqual({ isRight: false, because });
+  expect(await inPage(publish({ claims }))).toMatchObject({ isRight: false, because });
+});
+
+test("the script fails loudly for a deleted lot, even before the draw", () => {
+  const { event, list, receipts } = publish({ claims: { sub: "dropped" } });
+
+  expect(inScript({ event, list, receipts })).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining("NOT VERIFIED: YOUR LOT IS NOT IN THE LIST"),
+  });
+});
+
+test("the script says that it has checked no lot, and reports exclusions", () => {
+  const { stderr } = inScript({ ...publish(), receipts: [] });
+
+  expect(stderr).toContain("No lot of yours was checked");
+  expect(stderr).toContain("THE SHOP EXCLUDED 1 lot,");
+  expect(stderr).not.toContain("could not choose");
+});
+
+test("a list has to have the hash that the shop has signed", async () => {
+  const ballot = publish();
+  const signed = (listHash) => ({ receipts: [receiptOf({ pool: "ballot", listHash })] });
+
+  expect(await inPage(ballot, signed(ballot.event.ballot.listHash))).toMatchObject({
+    isRight: true,
+    own: undefined,
+  });
+  expect(await inPage(ballot, signed(sha256("first")))).toMatchObject({ because: "LIST_CHANGED" });
+});
+
+const red = { productId: "red", price: 900, perCustomer: 2 };
+const white = { productId: "white", price: 500, perCustomer: 1 };
+
+test.each([
+  [{ paymentWindow: "PT5S" }, "OTHER_TERMS"],
+  [{ endsAt: "2024-01-02T00:00:00Z" }, "OTHER_TERMS"],
+  [{ waysToPay: [{ way: "TRANSFER", groupIds: ["friends"] }] }, "OTHER_TERMS"],
+  [{ minimumBottles: 6 }, "OTHER_TERMS"],
+  [{ items: [{ ...red, price: 901 }, white] }, "OTHER_TERMS"],
+  [{ items: [{ ...red, perCustomer: 3 }, white] }, "OTHER_TERMS"],
+  [{ paymentWindow: "PT24H", endsAt: "2025-01-01T00:00:00Z" }, undefined],
+  [{ status: "CLOSED", endsAt: "2024-01-02T00:00:00Z" }, undefined],
+])("an event that shows %j is compared with the terms of its list", async (shown, because) => {
+  expect((await inPage(publish({ round: {}, shown }))).because).toBe(because);
+});
+
+test("a list of version 1.0.0 verifies without terms and outcomes", async () => {
+  const items = [
+    { productId: "red", quantity: 3 },
+    { productId: "white", quantity: 2 },
+  ];
+  const ballot = publish({
+    round: {},
+    listEnd: { items, paymentSeconds: undefined, drawAt: undefined },
+  });
+
+  expect(await inPage({ ...ballot, outcomes: "is not read" })).toMatchObject({
+    isRight: true,
+    outcomes: undefined,
+  });
+});
+
+const IN_TIME = { at: "2024-01-01T01:00:00Z" };
+const ordered = [
+  ["ORDERED", "red", 1, 2],
+  ["ORDERED", "red", 3, 1],
+  ["ORDERED", "white", 4, 1],
+];
+const lapsed = [...ordered, ["LAPSED", "red", 1, 2, IN_TIME]];
+const ended = (at) => ["CLOSED", "red", null, 0, { reason: "ENDED", at }];
+
+test("page and script account for each bottle", async () => {
+  const ballot = publish({
+    outcomes: [
+      ...lapsed,
+      ["PASSED_ON", "red", 2, 2],
+      ["ORDERED", "red", 2, 2],
+      ["PAID", "red", 2, 2],
+      ["CANCELLED", "red", 3, 1, { by: "CUSTOMER" }],
+      ["PASSED_OVER", "red", 4, 0, { reason: "WINS_MAX" }],
+      ["ADDED", "red", null, 1],
+      ended("2024-01-02T00:00:00Z"),
+      ["SHELVED", "red", null, 2],
+    ],
+  });
+
+  const { accounts, interventions } = (await inPage(ballot)).outcomes;
+  const { stderr } = inScript(ballot);
+
+  expect(accounts).toMatchObject([
+    { units: 4, paid: 2, unpaid: 0, shelved: 2, free: 0 },
+    { units: 2, paid: 0, unpaid: 1, shelved: 0, free: 1 },
+  ]);
+  expect(interventions).toEqual([]);
+  expect(stderr).toContain("Wine red, 4 units: 2 paid, 0 not yet paid,");
+  expect(stderr).toContain("place 2: passed on 2, ordered 2, paid 2\n");
+  expect(stderr).toContain("each bottle has gone where the draw and its rules sent it");
+});
+
+test.each([
+  ["an order for a lot that has not won", [["ORDERED", "red", 2, 2]]],
+  ["a second order", [...ordered, ordered[0]]],
+  ["another person in a place", [["ORDERED", "red", 1, 2, { person: "friend" }]]],
+  ["a payment without an order", [["PAID", "red", 1, 2]]],
+  [
+    "a time to pay that was cut",
+    [...ordered, ["LAPSED", "red", 1, 2, { at: "2024-01-01T00:00:05Z" }]],
+  ],
+  ["a paid order that lapses", [...ordered, ["PAID", "red", 1, 2], lapsed.at(-1)]],
+  ["a place that was skipped", [...lapsed, ["PASSED_ON", "red", 4, 1]]],
+  [
+    "a place that is passed over below the limit",
+    [...lapsed, ["PASSED_OVER", "red", 2, 0, { reason: "WINS_MAX" }]],
+  ],
+  ["a win beyond the limit", [["PASSED_ON", "white", 1, 1]]],
+  [
+    "the shelf while a lot waits",
+    [...lapsed, ended("2024-01-02T00:00:00Z"), ["SHELVED", "red", null, 2]],
+  ],
+  ["the shelf for a winner's bottle", [ended(END), ["SHELVED", "red", null, 1]]],
+  ["a win that is taken back without a loss", [["TAKEN_BACK", "red", 3, 1]]],
+  [
+    "a loss for a better place",
+    [
+      ["WRITTEN_OFF", "red", null, 1],
+      ["TAKEN_BACK", "red", 1, 2],
+    ],
+  ],
+  ["a negative write-off", [["WRITTEN_OFF", "red", null, -1]]],
+  ["an unknown event", [["GIVEN_TO_A_FRIEND", "red", null, 1]]],
+])("the outcomes must not have %s", async (_, outcomes) => {
+  expect(await inPage(publish({ round: {}, outcomes }))).toMatchObject({
+    because: "OTHER_OUTCOME",
+    detail: expect.stringContaining(`line ${outcomes.length} of the outcomes`),
+  });
+});
+
+test("a line of the outcomes cannot be left out", async () => {
+  const ballot = publish({ round: {}, outcomes: ordered });
+  ballot.outcomes = ballot.outcomes.replace(/.*\n/, "");
+
+  expect(inScript(ballot)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining("the outcomes were changed"),
+  });
+});
+
+test.each([
+  ["CANCELLED", [...ordered, ["CANCELLED", "red", 1, 2, { by: "STAFF" }]]],
+  ["REFUNDED", [...ordered, ["PAID", "red", 1, 2], ["REFUNDED", "red", 1, 1]]],
+  ["PASSED_OVER", [["PASSED_OVER", "red", 1, 2, { reason: "ACCOUNT_DELETED" }]]],
+  [
+    "WRITTEN_OFF",
+    [
+      ["WRITTEN_OFF", "red", null, 1],
+      ["TAKEN_BACK", "red", 3, 1],
+    ],
+  ],
+  ["CLOSED", [...lapsed, ended(END), ["SHELVED", "red", null, 2]]],
+  [
+    "CLOSED",
+    [
+      ["CLOSED", "red", null, 0, { reason: "CALLED_OFF" }],
+      ["TAKEN_BACK", "red", 3, 1],
+    ],
+  ],
+])("%s is reported as an intervention", async (event, outcomes) => {
+  const verdict = await inPage(publish({ round: {}, outcomes }));
+
+  expect(verdict.outcomes.interventions).toMatchObject([{ event }]);
 });
 
 test("a receipt that the shop has not signed proves nothing", async () => {
-  expect(await inPage(publish(), { keys: [] })).toEqual({ isRight: false, because: "NOT_SIGNED" });
+  expect(await inPage(publish(), { keys: [] })).toMatchObject({
+    isRight: false,
+    because: "NOT_SIGNED",
+  });
 });
 
 test("a lot is found in a long list before the draw", async () => {
@@ -106,7 +289,7 @@ test("a lot is found in a long list before the draw", async () => {
 
   const verdict = await inPage(ballot, { list: inPieces(ballot.list, 500_000), result: undefined });
 
-  expect(verdict).toMatchObject({ lots: 4101, own: { units: [2, 0] }, places: undefined });
+  expect(verdict).toMatchObject({ lots: 4101, own: { units: [2, 0] }, rankings: undefined });
 });
 
 function open({ event }) {
@@ -117,29 +300,104 @@ function open({ event }) {
   return page;
 }
 
+/** Presses the page's button with this text in its field, and waits for the verdict. */
+async function check(ballot, receipt) {
+  const files = {
+    lots: ballot.list,
+    admissions: ballot.result,
+    outcomes: ballot.outcomes,
+    "receipt-keys": JSON.stringify({ keys }),
+  };
+  vi.stubGlobal("fetch", async (path) => new Response(files[path.split("/").at(-1)]));
+  const page = open(ballot);
+  page.querySelector("input").value = receipt;
+  page.querySelector("form").dispatchEvent(new Event("submit"));
+  await expect
+    .poll(() => page.querySelector("[role=status]").textContent, { timeout })
+    .not.toBe("");
+  return page;
+}
+
+afterEach(() => member.set(undefined));
+
 test("the page remembers the list that it saw before the round, and checks the draw", async () => {
   const ballot = publish();
   const early = vi.spyOn(Date, "now").mockReturnValue(Date.parse("2023-08-23T15:30:00Z"));
   open(ballot);
   early.mockRestore();
-  const files = {
-    lots: ballot.list,
-    admissions: ballot.result,
-    "receipt-keys": JSON.stringify({ keys }),
-  };
-  vi.stubGlobal("fetch", async (path) => new Response(files[path.split("/").at(-1)]));
 
-  const page = open(ballot);
-  page.querySelector("input").value = ballot.receipt;
-  page.querySelector("form").dispatchEvent(new Event("submit"));
+  const page = await check(ballot, ballot.receipts[0]);
 
-  await expect.poll(() => page.textContent, { timeout }).toContain("Your place is 3 of 4");
+  expect(page.querySelector(".success").textContent).toContain("Your place is 3 of 4");
   expect(page.textContent).toContain("Almaviva: you asked for 2.");
-  expect(page.textContent).toContain("we could not choose which lots win");
+  expect(page.textContent).toContain("we could not foresee the order of the remaining lots");
+  expect(page.textContent).toContain("We excluded 1 lot from the draw");
   const changed = open(publish({ changeLots: (lots) => lots.slice(1) }));
   expect(changed.textContent).toContain("not the one that this browser first saw");
 });
 
 test("a browser that first sees the list after the round says what it cannot prove", () => {
   expect(open(publish()).textContent).toContain("cannot prove that the list was closed first");
+});
+
+test("the page is green only for the reader's own lot, if that takes part", async () => {
+  const ballot = publish({ round: {} });
+  const ofExcluded = publish({ round: {}, claims: { sub: ballot.excluded, items: [1, 1] } });
+  const warningOf = async (receipt) => {
+    const page = await check(ballot, receipt);
+    expect(page.querySelector(".success")).toBeNull();
+    return page.querySelector("[role=status] .warning").textContent;
+  };
+
+  expect(await warningOf("")).toContain("Your lot was not checked");
+  expect(await warningOf(ofExcluded.receipts[0])).toContain("we excluded it from the draw");
+  member.set({ id: "another" });
+  expect(await warningOf(ballot.receipts[0])).toContain("it belongs to another account");
+});
+
+test("page and script show what was written off before the list closed", async () => {
+  const items = [
+    { ...red, quantity: 3, writtenOff: 2, soldAtCounter: 0 },
+    { ...white, quantity: 2 },
+  ];
+  const ballot = publish({ round: {}, listEnd: { items } });
+
+  expect((await check(ballot, "")).textContent).toContain(
+    "Almaviva: before the list closed, we wrote off 2",
+  );
+  expect(inScript(ballot).stderr).toContain(
+    "Wine red lost units before the list closed: 2 written off",
+  );
+});
+
+test("page and script show an order that staff have cancelled", async () => {
+  const outcomes = [...ordered, ["CANCELLED", "red", 3, 1, { by: "STAFF" }]];
+  const ballot = publish({ round: {}, outcomes });
+
+  const { textContent } = await check(ballot, ballot.receipts[0]);
+
+  expect(textContent).toContain("the draw gives you 1. Ordered: 1. Cancelled by our staff: 1.");
+  expect(textContent).toContain("Not every bottle went by the draw.");
+  expect(inScript(ballot).stderr).toMatch(/NOT EVERY BOTTLE.*\n.*place 3: cancelled 1 by staff/);
+});
+
+test.each([
+  ["deleted", undefined, "We have no entry of yours"],
+  [
+    "changed",
+    publish({ claims: { items: [1, 0] } }).receipts[0],
+    "differs from the signed receipt",
+  ],
+])("the browser keeps the receipt of an entry that the shop has %s", (_, shown, words) => {
+  const [receipt] = publish().receipts;
+  keepReceipt("ballot", receipt);
+  const page = document.createElement("div");
+
+  act(() => render(h(ContradictedEntry, { event: "ballot", shown }), page));
+
+  expect(page.querySelector(".danger").textContent).toContain(words);
+  expect(keptReceipt("ballot")).toBe(receipt);
+  act(() => [...page.querySelectorAll("button")].at(-1).click());
+  expect(page.textContent).toBe("");
+  expect(keptReceipt("ballot")).toBe(shown);
 });

@@ -28,13 +28,15 @@ export const SIMULATED = roundOf(
   "8f93f86a57568aac12e0e42eaeec846474dcffc0afd538a180096c70a4845925243408d59b7a0b9b94f578fce5a6e306",
 );
 
+export const END = "2024-02-01T00:00:00Z";
+
 const pool = "ballot";
 const lotteryHash = sha256("secret");
 const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
 
 export const keys = [{ ...publicKey.export({ format: "jwk" }), kid: "shop" }];
 
-function receiptOf(claims) {
+export function receiptOf(claims) {
   const text = [{ kid: "shop" }, claims]
     .map((it) => Buffer.from(JSON.stringify(it)).toString("base64url"))
     .join(".");
@@ -45,8 +47,7 @@ function receiptOf(claims) {
   return `${text}.${signature.toString("base64url")}`;
 }
 
-function chained(rows) {
-  let hash = sha256(pool);
+function chained(rows, hash = sha256(pool)) {
   const lines = rows.map((row) => {
     const line = JSON.stringify({ ...row, previous: hash });
     hash = sha256(line);
@@ -59,6 +60,8 @@ function chained(rows) {
  * Five customers get their roles in the order of their scores for three bottles of red wine. The
  * first is excluded, the second wins two, the third refuses a single bottle, and the fourth takes
  * it. One win is the limit, so only the fifth gets white wine. The receipt is that of the fourth.
+ *
+ * Each outcome is `[event, wine, role, units, more]`; a role from 0 to 4 stands for that customer.
  */
 export function publish({
   round = REAL,
@@ -68,6 +71,8 @@ export function publish({
   listEnd = {},
   terms = {},
   claims = {},
+  shown = {},
+  outcomes = [],
 } = {}) {
   const personOf = (customer) => sha256(`${pool}:${customer}`);
   const score = (wine, person) =>
@@ -97,20 +102,50 @@ export function publish({
   ).toISOString();
   const closedAt = "2023-08-23T15:00:00Z";
   const items = [
-    { productId: "red", quantity: 3 },
-    { productId: "white", quantity: 2 },
+    { productId: "red", quantity: 3, price: 900, perCustomer: 2 },
+    { productId: "white", quantity: 2, price: 500, perCustomer: 1 },
   ];
   const beacon = named && { chainHash: named.chainHash, round: named.round };
-  const end = { pool, lots: lots.length, lotteryHash, items, winsMax: 1, beacon, closedAt };
+  const sale = {
+    minimumBottles: 0,
+    paymentSeconds: 3600,
+    waysToPay: ["TRANSFER"],
+    drawAt,
+    endsAt: END,
+  };
+  const end = {
+    pool,
+    lots: lots.length,
+    lotteryHash,
+    items,
+    winsMax: 1,
+    beacon,
+    ...sale,
+    closedAt,
+  };
   const { text: list, hash: listHash } = chained([...lots, { ...end, ...listEnd }]);
   const revealed = { lotteryHash, lotterySecret: secret, beacon: signed };
   const progress = { stage: "DRAWN", entries: lots.length, listHash, listClosedAt: closedAt };
   const ballot = { drawAt, winsMax: 1, beacon: named, ...progress, ...terms };
   const lot = { sub: customers[3], items: [2, 0], acceptsFewer: true };
+  const result = chained([...wins, { pool, wins: wins.length, listHash, ...revealed }]);
+  const places = { red: [0, 1, 2, 3, 4], white: [0, 3 - placeOfFifth, 0, 0, placeOfFifth] };
+  const lines = outcomes.map(([event, productId, role, units, more]) => ({
+    at: "2024-01-01T00:00:00Z",
+    event,
+    productId,
+    ...(role !== null && { place: places[productId][role], person: persons[role] }),
+    units,
+    ...more,
+  }));
+  const waysToPay = [{ way: "TRANSFER", groupIds: [] }];
+  const promised = { status: "OPEN", paymentWindow: "PT1H", waysToPay, endsAt: END };
   return {
-    event: { id: pool, lotteryHash, items, ballot },
+    event: { id: pool, lotteryHash, items, ballot, ...promised, ...shown },
     list,
-    result: chained([...wins, { pool, wins: wins.length, listHash, ...revealed }]).text,
-    receipt: receiptOf({ pool, drawAt: ballot.drawAt, lotteryHash, ...lot, ...claims }),
+    result: result.text,
+    outcomes: chained(lines, result.hash).text,
+    excluded: customers[0],
+    receipts: [receiptOf({ pool, drawAt: ballot.drawAt, lotteryHash, ...lot, ...claims })],
   };
 }

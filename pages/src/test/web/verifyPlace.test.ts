@@ -68,3 +68,23 @@ test.each([
 
   expect(await verdict(lot, [worse], [lot])).toBe(expected);
 });
+
+test.each([
+  ["deleted", { person: "another" }, "LOT_MISSING"],
+  ["made smaller", wines(1), "LOT_MISSING"],
+  ["skipped in its draw", { state: "UNDRAWN" }, "LOT_MISSING"],
+  ["marked as given up", { state: "LEFT" }, "LOT_GIVEN_UP"],
+])("a lot that was %s fails the check", async (_, forgery, expected) => {
+  const lot = { person: await hash("event:me"), drawAt: START, state: "DRAWN", ...wines(2) };
+
+  expect(
+    await verdict(
+      lot,
+      [],
+      [
+        { ...lot, ...forgery },
+        { ...lot, person: "worse" },
+      ],
+    ),
+  ).toBe(expected);
+});

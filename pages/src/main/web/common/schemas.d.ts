@@ -1122,6 +1122,7 @@ export interface components {
             listClosedAt?: string;
             listClosesAt: string;
             listHash?: string;
+            listReceipt?: string;
             stage: "PLANNED" | "ENTERING" | "REVIEW" | "LISTED" | "AWAITING_BEACON" | "DRAWING" | "DRAWN";
             winsMax?: number;
         };

@@ -12,12 +12,14 @@ import { freshKey, repeatWhileAway } from "../../common/postOnce";
 import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { isAnswered, useLoaded } from "../../common/useLoaded";
+import { keepReceipt } from "../keptReceipt";
 import { LeaveQueue } from "../LeaveQueue";
 import { BallotProof } from "../release/BallotProof";
 import { LotReceipt } from "../release/InLottery";
 import { BallotRules } from "./BallotRules";
 import { BallotStatus } from "./BallotStatus";
 import { quantitiesOf, useChoice } from "./choice";
+import { ContradictedEntry } from "./ContradictedEntry";
 import { ChoiceBar, IfFewer, OfferedWines } from "./OfferedWines";
 import type { OfferItem, OfferProps } from "./OfferProps";
 
@@ -50,12 +52,17 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
     // An entry replaces the earlier one, so each click has a key of its own.
     const headers = { "Idempotency-Key": freshKey() };
     const body = { items: choice.items, acceptsFewer: choice.acceptsFewer };
-    await repeatWhileAway(() =>
+    const { lotReceipt } = await repeatWhileAway(() =>
       call("POST", apiPath("/api/events/{id}/entries", { id }), { body, headers }),
     );
+    keepReceipt(id, lotReceipt);
     await own.reload();
     setChanging(false);
     scrollTo(0, 0);
+  };
+  const afterWithdrawal = () => {
+    keepReceipt(id, undefined);
+    return own.reload();
   };
   const toggleChange = () => {
     choice.change({ quantities: quantitiesOf(entry?.items), acceptsFewer: !!entry?.acceptsFewer });
@@ -72,11 +79,12 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
           {!ballot.listHash && text.canReadmit({ until: dayAndTime(ballot.listClosesAt) })}
         </p>
       )}
+      {isLoggedIn() && !own.problem && <ContradictedEntry event={id} shown={entry?.lotReceipt} />}
       <BallotStatus event={event} ballot={ballot} entry={entry} RemindMe={RemindMe}>
         <button class="button" type="button" onClick={toggleChange}>
           {isChanging ? text.stay : text.change}
         </button>
-        <LeaveQueue place={ownPath} reload={own.reload} text={text} />
+        <LeaveQueue place={ownPath} reload={afterWithdrawal} text={text} />
       </BallotStatus>
       <OfferedWines items={items} choice={isChoosing ? choice : undefined}>
         {(item) => <Lot item={item} entry={entry} />}

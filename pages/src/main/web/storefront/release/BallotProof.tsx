@@ -4,11 +4,16 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { getIfExists } from "../../common/getIfExists";
 import { announcedHash } from "../../common/lottery";
+import { itemsOf } from "../../common/sales";
+import { saveFile } from "../../common/saveFile";
 import { Away, get, isLoggedIn } from "../../common/session";
+import { sha256 } from "../../common/sha256";
 import { useAction } from "../../common/useAction";
 import { titleOf } from "../../common/wineTexts";
 import { proofTexts as text, releaseTexts } from "../../messages/later";
+import { keptReceipt } from "../keptReceipt";
 import type { OfferItem } from "../offer/OfferProps";
+import { BallotVerdict } from "./BallotVerdict";
 import { doubtAbout, verifyBallot, type Sighting, type Verdict } from "./verifyBallot";
 
 type Props = { release: SaleEvent; items: OfferItem[] };
@@ -17,7 +22,8 @@ type Props = { release: SaleEvent; items: OfferItem[] };
 export function BallotProof({ release, items }: Props) {
   const { id, ballot } = release;
   if (!ballot?.listHash || !ballot.listClosedAt) return null;
-  const seen = firstSighting(id, ballot.listHash);
+  const seen = firstSighting(id, ballot.listHash, ballot.listReceipt);
+  const { receipt } = seen;
   const doubt = doubtAbout({ beacon: ballot.beacon, closedAt: ballot.listClosedAt }, seen);
   const isDrawn = ballot.stage === "DRAWN";
 
@@ -44,6 +50,20 @@ export function BallotProof({ release, items }: Props) {
             {text.downloadResult}
           </a>
         )}
+        {isDrawn && ballot.listReceipt && (
+          <a href={apiPath("/api/events/{id}/outcomes", { id })} download="outcomes.ndjson">
+            {text.downloadOutcomes}
+          </a>
+        )}
+        {receipt && (
+          <button
+            class="link"
+            type="button"
+            onClick={() => saveFile("list-receipt.txt", "text/plain", receipt)}
+          >
+            {text.saveListReceipt}
+          </button>
+        )}
       </p>
     </section>
   );
@@ -60,8 +80,14 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
   const [progress, setProgress] = useState(0);
   const { isBusy, problem, run } = useAction();
   const { id } = release;
-  const wines = (release.items ?? [release]).map((it) => it.productId);
   const lotteryHash = announcedHash(release);
+  const event = { ...release, ballot, ...(lotteryHash && { lotteryHash }) };
+  const wines = itemsOf<{ productId: string }>(release).map(({ productId }, index) => {
+    const item = items.find((it) => it.productId === productId);
+    return item ? titleOf(item.wine) : String(index + 1);
+  });
+  // The links in the mails have their receipts in the fragment, which the shop does not receive.
+  const linked = new URLSearchParams(location.hash.slice(1)).get("receipt") ?? "";
 
   const check = (submit: SubmitEvent) => {
     submit.preventDefault();
@@ -69,11 +95,17 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
     void run(async () => {
       setVerdict(undefined);
       setProgress(0);
-      const receipt = String(pasted).trim() || (await ownReceipt(id));
-      const keys = (await get("/api/events/receipt-keys"))["keys"] as JsonWebKey[];
-      const list = download(apiPath("/api/events/{id}/lots", { id }));
-      const result = isDrawn ? download(apiPath("/api/events/{id}/admissions", { id })) : undefined;
-      const evidence = { id, ballot, wines, lotteryHash, seen, receipt, keys, list, result };
+      const evidence = {
+        event,
+        seen,
+        receipts: String(pasted).split(/\s+/).filter(Boolean),
+        findReceipt: () => ownReceipt(id),
+        keys: (await get("/api/events/receipt-keys"))["keys"] as JsonWebKey[],
+        list: download(apiPath("/api/events/{id}/lots", { id })),
+        result: isDrawn ? download(apiPath("/api/events/{id}/admissions", { id })) : undefined,
+        outcomes: download(apiPath("/api/events/{id}/outcomes", { id })),
+        sha256,
+      };
       setVerdict(await verifyBallot(evidence, setProgress).catch(asOutage));
     });
   };
@@ -83,7 +115,14 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
       <form class="row receipt" onSubmit={check}>
         <div class="field">
           <label for="receipt">{text.receipt}</label>
-          <input class="input" id="receipt" name="receipt" autocomplete="off" spellcheck={false} />
+          <input
+            class="input"
+            id="receipt"
+            name="receipt"
+            autocomplete="off"
+            spellcheck={false}
+            defaultValue={linked}
+          />
         </div>
         <button class="button" aria-disabled={isBusy}>
           {releaseTexts.receipt.check}
@@ -94,67 +133,38 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
       )}
       {isBusy && <progress value={progress} aria-label={text.title} />}
       <Failure of={problem} />
-      <div role="status">{verdict && <Result of={verdict} wines={wines} items={items} />}</div>
+      <div role="status">{verdict && <BallotVerdict of={verdict} wines={wines} />}</div>
     </>
   );
 }
 
 const LOTS_PER_MEGABYTE = 4500;
 
-type ResultProps = { of: Verdict; wines: string[]; items: OfferItem[] };
-
-function Result({ of: verdict, wines, items }: ResultProps) {
-  if (!verdict.isRight) {
-    const reasons = { ...releaseTexts.receipt.wrong, ...text.wrong };
-    return <p class="notice danger">{reasons[verdict.because]}</p>;
-  }
-  const { lots, excluded, own, places, doubt } = verdict;
-  return (
-    <div class="notice success stack">
-      <p>{text.listRight({ lots, excluded })}</p>
-      <p>{own ? (own.state === "ENTERED" ? text.entered : text.excluded) : text.noReceipt}</p>
-      {own && (
-        <ul>
-          {own.units.map((asked, index) => {
-            const item = items.find((it) => it.productId === wines[index]);
-            const wine = item ? titleOf(item.wine) : String(index + 1);
-            const place = places?.find((it) => it.productId === wines[index]);
-            return (
-              asked > 0 && (
-                <li>
-                  {text.asked({ wine, asked })} {place && text.place(place)}
-                </li>
-              )
-            );
-          })}
-        </ul>
-      )}
-      {places && (
-        <p>
-          <strong>{text.drawRight}</strong> {doubt ? text.doubt[doubt] : text.notSteered}
-        </p>
-      )}
-    </div>
-  );
-}
-
 /** Uses the device's clock, because the time of `clock.ts` comes from the shop. */
-function firstSighting(id: string, listHash: string): Sighting {
+function firstSighting(
+  id: string,
+  listHash: string,
+  receipt: string | undefined,
+): Sighting & { receipt?: string } {
   const key = `list:${id}`;
-  const stored = localStorage.getItem(key) ?? JSON.stringify({ listHash, at: Date.now() });
+  const stored = localStorage.getItem(key) ?? JSON.stringify({ listHash, receipt, at: Date.now() });
   localStorage.setItem(key, stored);
   return JSON.parse(stored);
 }
 
+/** The kept receipt goes first, because a shop that has deleted a lot returns none. */
 async function ownReceipt(id: string) {
   if (!isLoggedIn()) return undefined;
-  return (await getIfExists(apiPath("/api/events/{id}/lots/me", { id })))?.receipt;
+  return (
+    keptReceipt(id) ?? (await getIfExists(apiPath("/api/events/{id}/lots/me", { id })))?.receipt
+  );
 }
 
 /** Streams a public file. It has no time limit, and no token that tells the shop who is asking. */
 async function* download(path: string) {
   const { ok, body } = await fetch(path, { credentials: "omit" });
-  if (!ok || !body) throw new Away();
+  if (!ok) throw new Away();
+  if (!body) return;
   const reader = body.getReader();
   const decoder = new TextDecoder();
   try {

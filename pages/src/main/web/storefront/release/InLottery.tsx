@@ -1,13 +1,15 @@
+import { useEffect } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { releaseTexts } from "../../messages/later";
 import type { Entry } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { time } from "../../common/format";
+import { keepFirstReceipt, keepReceipt, keptReceipt } from "../keptReceipt";
 import { LeaveQueue } from "../LeaveQueue";
 import { SaveReceipt } from "../SaveReceipt";
 import { StatusPanel } from "../StatusPanel";
-import { claimsOf } from "./verifyPlace";
+import { claimsOf } from "./signedClaims";
 
 const text = releaseTexts.lot;
 
@@ -21,6 +23,7 @@ type Props = {
 
 /** The status of a customer who waits for the draw. */
 export function InLottery({ event, entry, pack, reload }: Props) {
+  useEffect(() => keepFirstReceipt(event, entry.lotReceipt), [event, entry.lotReceipt]);
   return (
     <StatusPanel title={text.entered}>
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
@@ -33,7 +36,10 @@ export function InLottery({ event, entry, pack, reload }: Props) {
       <div class="row">
         <LeaveQueue
           place={apiPath("/api/events/{id}/entries/me", { id: event })}
-          reload={reload}
+          reload={() => {
+            keepReceipt(event, undefined);
+            return reload();
+          }}
           text={{ ...text, stay: text.keep }}
         />
       </div>
@@ -45,6 +51,7 @@ export const LotReceipt = ({ event }: { event: string }) => (
   <div>
     <SaveReceipt
       path={apiPath("/api/events/{id}/lots/me", { id: event })}
+      kept={() => keptReceipt(event)}
       label={text.save}
       none={text.none}
     />

@@ -7,6 +7,9 @@ import { get, getText, isLoggedIn } from "../../common/session";
 import { Failure } from "../../common/Failure";
 import { getIfExists } from "../../common/getIfExists";
 import { useAction } from "../../common/useAction";
+import { member } from "../../common/member";
+import { keptReceipt } from "../keptReceipt";
+import { claimsOf } from "./signedClaims";
 import { verifyPlace, type Verdict } from "./verifyPlace";
 import { announcedHash } from "../../common/lottery";
 
@@ -15,6 +18,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
   const field = useRef<HTMLInputElement>(null);
   const filling = useAction();
   const [verdict, setVerdict] = useState<Verdict>();
+  const [isOfOther, setOfOther] = useState(false);
   const { isBusy, problem, run } = useAction();
   const text = releaseTexts.receipt;
 
@@ -36,9 +40,17 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
       // The OpenAPI document leaves the form of the keys to RFC 7517.
       const keys = keySet["keys"] as JsonWebKey[];
       const loadLots = () => getText(apiPath("/api/events/{id}/lots", { id: event.id }));
-      setVerdict(
-        await verifyPlace(event.id, String(receipt), log, keys, announcedHash(event), loadLots),
+      const found = await verifyPlace(
+        event.id,
+        String(receipt),
+        log,
+        keys,
+        announcedHash(event),
+        loadLots,
       );
+      const reader = member.get()?.id;
+      setOfOther(found.isRight && !!reader && claimsOf(String(receipt)).sub !== reader);
+      setVerdict(found);
     });
   };
 
@@ -56,6 +68,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
             autocomplete="off"
             spellcheck={false}
             required
+            defaultValue={keptReceipt(event.id)}
             ref={field}
           />
         </div>
@@ -76,7 +89,10 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
         <Failure of={filling.problem} />
       )}
       <Failure of={problem} />
-      <div role="status">{verdict && <Result of={verdict} />}</div>
+      <div role="status">
+        {verdict &&
+          (isOfOther ? <p class="notice warning">{text.otherAccount}</p> : <Result of={verdict} />)}
+      </div>
       <p class="row">
         <a
           href={apiPath("/api/events/{id}/admissions", { id: event.id })}
@@ -103,11 +119,10 @@ function Result({ of: verdict }: { of: Verdict }) {
   const text = releaseTexts.receipt;
   if (!verdict.isRight) return <p class="notice danger">{text.wrong[verdict.because]}</p>;
   if ("lot" in verdict) {
-    const { state } = verdict.lot;
-    return state === "DRAWN" ? (
+    return verdict.lot.state === "DRAWN" ? (
       <p class="notice success">{releaseTexts.lot.drawn({ rank: verdict.rank, of: verdict.of })}</p>
     ) : (
-      <p class="notice">{releaseTexts.lot[state]}</p>
+      <p class="notice">{releaseTexts.lot.UNDRAWN}</p>
     );
   }
   return (

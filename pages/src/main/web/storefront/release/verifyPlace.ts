@@ -1,4 +1,5 @@
 import { sha256 } from "../../common/sha256";
+import { signedClaims } from "./signedClaims";
 
 /** A line of the published log, described in `docs/admission-log.md`. */
 type Admission = {
@@ -48,6 +49,8 @@ export type Verdict =
         | "NOT_SIGNED"
         | "OTHER_EVENT"
         | "NOT_IN_LOG"
+        | "LOT_MISSING"
+        | "LOT_GIVEN_UP"
         | "OTHER_LOTTERY"
         | "PASSED_OVER";
     }
@@ -57,47 +60,6 @@ export type Verdict =
 type Units = Pick<Admission, "units" | "items">;
 const unitsOf = ({ units, items }: Units) => items ?? [units];
 const hasSameUnits = (one: Units, other: Units) => unitsOf(one).join() === unitsOf(other).join();
-
-const encoder = new TextEncoder();
-
-const decode = (base64url: string) =>
-  Uint8Array.from(atob(base64url.replace(/-/g, "+").replace(/_/g, "/")), (letter) =>
-    letter.charCodeAt(0),
-  );
-
-const parse = (part: string) => JSON.parse(new TextDecoder().decode(decode(part)));
-
-export const claimsOf = (receipt: string) => parse(receipt.split(".")[1]!) as Claims;
-
-/** Whether the receipt (a JWS, ES256) is signed by the shop. */
-async function isSigned([header = "", claims = "", signature = ""]: string[], keys: JsonWebKey[]) {
-  const { kid } = parse(header) as { kid: string };
-  const key = keys.find((key) => (key as { kid?: string }).kid === kid);
-  if (!key) return false;
-  const curve = { name: "ECDSA", namedCurve: "P-256" };
-  const { kty, crv, x, y } = key;
-  const imported = await crypto.subtle.importKey(
-    "jwk",
-    { kty, crv, x, y } as JsonWebKey,
-    curve,
-    false,
-    ["verify"],
-  );
-  const signed = encoder.encode(`${header}.${claims}`);
-  return crypto.subtle.verify(
-    { name: "ECDSA", hash: "SHA-256" },
-    imported,
-    decode(signature),
-    signed,
-  );
-}
-
-/** Returns the claims of a receipt, unless the shop has not signed it. */
-export async function signedClaims(receipt: string, keys: JsonWebKey[]) {
-  const parts = receipt.trim().split(".");
-  const isReceipt = parts.length === 3 && (await isSigned(parts, keys).catch(() => false));
-  return isReceipt ? claimsOf(receipt) : undefined;
-}
 
 /** Whether each line has the hash of the line before it, and none is missing. */
 async function isWhole(lines: string[], event: string, count: "admitted" | "lots") {
@@ -159,16 +121,19 @@ async function verifyLot(
     return { isRight: false, because: "LOG_CHANGED" };
   }
   const person = await sha256(`${pool}:${sub}`);
-  const line = lots.find((it) => it.person === person && it.drawAt === drawAt);
-  if (!line) return { isRight: false, because: "NOT_IN_LOG" };
+  const lot = lots.find((it) => it.person === person && it.drawAt === drawAt);
   // A customer who leaves and enters again for another quantity has only the later lot in the list.
-  const lot: Lot =
-    hasSameUnits(line, claims) && line.acceptsFewer === acceptsFewer
-      ? line
-      : { ...line, state: "LEFT" };
+  if (!lot || !hasSameUnits(lot, claims) || lot.acceptsFewer !== acceptsFewer) {
+    return { isRight: false, because: "LOT_MISSING" };
+  }
+  if (lot.state === "LEFT") return { isRight: false, because: "LOT_GIVEN_UP" };
 
   const draw = lots.filter((it) => it.drawAt === drawAt && it.state !== "LEFT");
   const rank = draw.indexOf(lot) + 1;
+  // A release can close in the middle of its draw, but the draw skips no lot.
+  if (lot.state !== "DRAWN" && draw.slice(rank).some((it) => it.state === "DRAWN")) {
+    return { isRight: false, because: "LOT_MISSING" };
+  }
   const ahead = new Set(draw.slice(0, rank).map((it) => it.person));
   const worse = admissions.filter((it) => it.admittedAt === drawAt && !ahead.has(it.person));
   const wentToWorse = unitsOf(claims).flatMap((units, wine) =>
@@ -194,7 +159,7 @@ export async function verifyPlace(
   announced: string | undefined,
   loadLots: () => Promise<string>,
 ): Promise<Verdict> {
-  const claims = await signedClaims(receipt, keys);
+  const claims: Claims | undefined = await signedClaims(receipt, keys);
   if (!claims) return { isRight: false, because: "NOT_SIGNED" };
   if (claims.pool !== event) return { isRight: false, because: "OTHER_EVENT" };
 

@@ -608,6 +608,27 @@ final class Samples {
                 Topics.ORDER_REPLIES,
                 new ShortageChanged(
                         new CommandId(MARGAUX + "/shortage/2"), MARGAUX, 2, List.of(ORDER)));
+        add(
+                Topics.ORDER_QUEUES,
+                new QueueEvent.BallotEntered(
+                        EVENT,
+                        CUSTOMER,
+                        7,
+                        "12월 배정",
+                        List.of(
+                                new QueueEvent.EnteredItem(TITLE, 1, 6),
+                                new QueueEvent.EnteredItem(null, 2, null)),
+                        AT,
+                        LATER,
+                        "a.b.c",
+                        AT));
+        add(
+                Topics.ORDER_QUEUES,
+                new QueueEvent.BallotEntryWithdrawn(EVENT, CUSTOMER, 8, "12월 배정", AT));
+        add(
+                Topics.ORDER_QUEUES,
+                new QueueEvent.BallotListed(
+                        EVENT, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
         add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
                 Topics.ORDER_QUEUES,

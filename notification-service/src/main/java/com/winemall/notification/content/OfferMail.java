@@ -123,6 +123,28 @@ public sealed interface OfferMail extends MailContent {
     record AllocationWithdrawn(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 
     /// @param path of the ballot's page
+    /// @param receipt a compact JWS of the entry
+    record BallotEntered(
+            String name,
+            String path,
+            List<EnteredItem> items,
+            Instant at,
+            Instant listClosesAt,
+            Instant drawAt,
+            String receipt)
+            implements OfferMail {}
+
+    record EnteredItem(@Nullable LocalizedText wine, Quantity units) {}
+
+    /// @param path of the ballot's page
+    record BallotEntryWithdrawn(String name, String path, Instant at) implements OfferMail {}
+
+    /// @param path of the ballot's page
+    /// @param receipt a compact JWS of `listHash`
+    record BallotListed(String name, String path, String listHash, Instant drawAt, String receipt)
+            implements OfferMail {}
+
+    /// @param path of the ballot's page
     /// @param until when the last unpaid bottles go to the next lots
     record BallotLost(
             String name, String path, Instant until, boolean excluded, @Nullable LocalizedText wine)

@@ -12,7 +12,7 @@ public enum MailPriority {
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
     UNCONFIRMED(2),
-    /// Announcements, the invitations to a group, and the news that a lot has not won.
+    /// Announcements, the invitations to a group, and the mails that all entrants of a ballot get.
     ANNOUNCEMENT(3),
     /// The customer has had [#SHARE_PER_HOUR] mails within the last hour.
     BEYOND_SHARE(4);
@@ -33,6 +33,9 @@ public enum MailPriority {
     static MailPriority of(MailKind kind) {
         if (kind == MailKind.ANNOUNCEMENT
                 || kind == MailKind.ACCOUNT_INVITATION
+                || kind == MailKind.BALLOT_ENTERED
+                || kind == MailKind.BALLOT_ENTRY_WITHDRAWN
+                || kind == MailKind.BALLOT_LISTED
                 || kind == MailKind.BALLOT_LOST) {
             return ANNOUNCEMENT;
         }

@@ -1,9 +1,11 @@
 package com.winemall.notification.queue;
 
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.Units;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.Quantity;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
@@ -46,6 +48,14 @@ class QueueMailListener extends MailListener<QueueEvent> {
                 .toList();
     }
 
+    private static List<OfferMail.EnteredItem> items(List<QueueEvent.EnteredItem> items) {
+        return items.stream()
+                .map(it ->
+                        new OfferMail.EnteredItem(
+                                it.wine(), new Quantity(new Units(it.quantity()), it.packSize())))
+                .toList();
+    }
+
     private Mail mail(QueueEvent event) {
         return new Mail(
                 mails.newId(),
@@ -80,6 +90,25 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                     it.until());
                     case QueueEvent.AllocationWithdrawn it ->
                             new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
+                    case QueueEvent.BallotEntered it ->
+                            new OfferMail.BallotEntered(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    items(it.items()),
+                                    it.at(),
+                                    it.listClosesAt(),
+                                    it.drawAt(),
+                                    it.receipt());
+                    case QueueEvent.BallotEntryWithdrawn it ->
+                            new OfferMail.BallotEntryWithdrawn(
+                                    it.eventName(), "/events/" + it.saleId(), it.at());
+                    case QueueEvent.BallotListed it ->
+                            new OfferMail.BallotListed(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.listHash(),
+                                    it.drawAt(),
+                                    it.receipt());
                     case QueueEvent.BallotLost it ->
                             new OfferMail.BallotLost(
                                     it.eventName(),

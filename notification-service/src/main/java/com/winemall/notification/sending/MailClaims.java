@@ -57,7 +57,8 @@ class MailClaims {
             and case later.kind
                     when 'EVENT_CALLED_OFF'
                     then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
-                                          'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED', 'BALLOT_LOST')
+                                          'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED', 'BALLOT_LOST',
+                                          'BALLOT_ENTERED', 'BALLOT_LISTED')
                          and later.facts ->> 'othersStay' is distinct from 'true'
                     when 'QUEUE_CLOSED'
                     then earlier.kind = 'QUEUE_JOINED'

@@ -12,6 +12,8 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.Units;
+import com.winemall.notification.content.Quantity;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
@@ -439,6 +441,25 @@ class MustacheEmailWriterTest {
         assertThat(texts.get(2))
                 .contains("is a winner", "a part of your win")
                 .doesNotContain("2099");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ko", "fr"})
+    void the_mails_of_a_ballot_have_their_receipts_as_text_and_in_their_links(Language language) {
+        var at = Instant.EPOCH;
+        var item =
+                new OfferMail.EnteredItem(
+                        LocalizedText.of("Almaviva"), new Quantity(new Units(17), null));
+        var entered =
+                new OfferMail.BallotEntered(
+                        "Spring", "/events/1", List.of(item), at, at, at, "a-1.b_2.c");
+        var listed = new OfferMail.BallotListed("Spring", "/events/1", "c4c4", at, "d.e.f");
+
+        assertThat(WRITER.write(claimed(entered, recipient(language))).text())
+                .containsPattern("Almaviva.*17")
+                .contains("/events/1#receipt=a-1.b_2.c\n", "\na-1.b_2.c\n");
+        assertThat(WRITER.write(claimed(listed, recipient(language))).text())
+                .contains("/events/1#receipt=d.e.f\n", "\nc4c4\n", "\nd.e.f\n");
     }
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ class BallotTimer implements DueRows {
     private final Ballots ballots;
     private final SaleChanges changes;
     private final Beacon beacon;
+    private final BallotReceipts receipts;
     private final RewindGate rewinds;
     private final Clock clock;
     private final AtomicLong secondsWaited = new AtomicLong();
@@ -39,12 +40,14 @@ class BallotTimer implements DueRows {
             Ballots ballots,
             SaleChanges changes,
             Beacon beacon,
+            BallotReceipts receipts,
             RewindGate rewinds,
             Clock clock,
             MeterRegistry meters) {
         this.ballots = ballots;
         this.changes = changes;
         this.beacon = beacon;
+        this.receipts = receipts;
         this.rewinds = rewinds;
         this.clock = clock;
         Gauge.builder("winemall.ballot.beacon.wait", secondsWaited::get)
@@ -92,7 +95,10 @@ class BallotTimer implements DueRows {
 
     private void change(SaleId id, Function<LockedBallot, Ballot> rule) {
         var before = ballots.recordsOf(id).progress().step();
-        changes.changeOffer(id, offer -> rule.apply(new LockedBallot(offer, SIZES)).step())
+        changes.changeOffer(
+                        id,
+                        offer ->
+                                rule.apply(new LockedBallot(offer, SIZES, receipts::ofList)).step())
                 .filter(after -> after != before)
                 .ifPresent(after ->
                         log.atInfo()

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Stored ballots, each under the id of its offer.
@@ -35,7 +36,9 @@ public interface Ballots {
     Map<SaleId, BallotTerms> awaitingBeacon(Instant now);
 
     /// Inserts or replaces entries of different customers. An exclusion stays.
-    void enter(SaleId offer, Collection<Entrant> entrants, Instant now);
+    ///
+    /// @return the customers whose entries are new or have changed
+    Set<CustomerId> enter(SaleId offer, Collection<Entrant> entrants, Instant now);
 
     /// @param staff the name of the operator
     /// @return false if the entry is already excluded for this reason

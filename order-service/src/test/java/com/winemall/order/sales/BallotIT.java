@@ -6,6 +6,7 @@ import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
@@ -23,8 +24,11 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
+import java.text.ParseException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -133,7 +137,11 @@ class BallotIT {
                                     it.orderId(),
                                     TestClock.now())));
         }
-        assertThat(awaitAsTimePasses().until(() -> noticesOf(ballot), it -> it.size() >= 2))
+        assertThat(
+                        awaitAsTimePasses()
+                                .until(
+                                        () -> noticesOf(ballot, QueueEvent.BallotLost.class),
+                                        it -> it.size() >= 2))
                 .extracting(QueueEvent::customerId)
                 .containsExactlyInAnyOrder(loser.id(), excluded.id());
         merchant.command(ballot, "pause").expect(404);
@@ -253,8 +261,70 @@ class BallotIT {
         merchant.delete(ballot).assertProblem(409, "EVENT_HAS_CUSTOMERS");
         callOff(path);
 
-        assertThat(notices.await(1, it -> it.customerId().equals(shop.customer.id())))
-                .hasOnlyElementsOfType(QueueEvent.SaleCalledOff.class);
+        assertThat(notices.await(2, it -> it.customerId().equals(shop.customer.id())))
+                .hasOnlyElementsOfTypes(
+                        QueueEvent.BallotEntered.class, QueueEvent.SaleCalledOff.class)
+                .hasAtLeastOneElementOfType(QueueEvent.SaleCalledOff.class);
+    }
+
+    @Test
+    void each_change_of_an_entry_is_confirmed_once_and_its_receipt_outlives_a_deleted_lot()
+            throws ParseException {
+        var ballot = merchant.opened(plan().ballot(false));
+        var path = "/api/events/" + ballot;
+        var cheated = shop.customer;
+        var other = shop.newCustomer();
+        cheated.post(path + "/entries").expect(202);
+        cheated.post(path + "/entries").expect(202);
+        cheated.delete(path + "/entries/me").expect(204);
+        cheated.delete(path + "/entries/me").expect(204);
+        cheated.post(path + "/entries").expect(202);
+        cheated.post(path + "/entries", "{\"acceptsFewer\":true}").expect(202);
+        other.post(path + "/entries").expect(202);
+        jdbc.sql("delete from ballot_entry where customer_id = ?")
+                .param(cheated.id().value())
+                .update();
+
+        merchant.reach(ballot, "listClosesAt");
+
+        var listed =
+                awaitAsTimePasses()
+                        .until(
+                                () -> noticesOf(ballot, QueueEvent.BallotListed.class),
+                                it -> !it.isEmpty());
+        var hash =
+                Lottery.hash(shop.visitor.get(path + "/lots").content().lines().toList().getLast());
+        assertThat(listed).extracting(QueueEvent::customerId).containsExactly(other.id());
+        assertThat(listed.getFirst().receipt())
+                .isEqualTo(merchant.view(ballot).body().at("/ballot/listReceipt").asString());
+        assertThat(claimsOf(listed.getFirst().receipt()))
+                .isEqualTo(Map.of("pool", ballot.toString(), "listHash", hash));
+        var told =
+                notices.await(4, it -> it.customerId().equals(cheated.id())).stream()
+                        .sorted(Comparator.comparing(QueueEvent::ticket))
+                        .toList();
+        assertThat(told)
+                .hasExactlyElementsOfTypes(
+                        QueueEvent.BallotEntered.class,
+                        QueueEvent.BallotEntryWithdrawn.class,
+                        QueueEvent.BallotEntered.class,
+                        QueueEvent.BallotEntered.class);
+        assertThat(claimsOf(((QueueEvent.BallotEntered) told.getLast()).receipt()))
+                .containsEntry("sub", cheated.id().toString())
+                .containsEntry("acceptsFewer", true);
+        callOff(path);
+    }
+
+    @Test
+    void a_server_that_cannot_verify_a_known_round_plans_only_ballots_without_the_beacon() {
+        beacon.isBroken = true;
+        try {
+            assertThat(shop.admin.post("/api/events", plan().ballot(true).json()).invalidField())
+                    .isEqualTo("ballot.usesBeacon");
+            merchant.delete(merchant.created(plan().ballot(false))).expect(204);
+        } finally {
+            beacon.isBroken = false;
+        }
     }
 
     @Test
@@ -293,10 +363,16 @@ class BallotIT {
         return accepted;
     }
 
-    private List<QueueEvent> noticesOf(SaleId ballot) {
+    private <N extends QueueEvent> List<N> noticesOf(SaleId ballot, Class<N> type) {
         return notices.messages().stream()
-                .filter(it -> it.saleId().equals(ballot) && it instanceof QueueEvent.BallotLost)
+                .filter(it -> it.saleId().equals(ballot))
+                .filter(type::isInstance)
+                .map(type::cast)
                 .toList();
+    }
+
+    private static Map<String, Object> claimsOf(String receipt) throws ParseException {
+        return SignedJWT.parse(receipt).getJWTClaimsSet().getClaims();
     }
 
     private void callOff(String path) {

@@ -15,6 +15,7 @@ public final class HeldBeacon implements Beacon {
 
     private final AtomicInteger rounds = new AtomicInteger();
     private volatile long published;
+    volatile boolean isBroken;
 
     void publish() {
         published = rounds.get();
@@ -30,6 +31,11 @@ public final class HeldBeacon implements Beacon {
                         time.getEpochSecond(),
                         3,
                         rounds.incrementAndGet()));
+    }
+
+    @Override
+    public boolean canVerify() {
+        return !isBroken;
     }
 
     @Override

@@ -19,6 +19,7 @@ import com.winemall.test.TestTokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -112,6 +113,17 @@ class SafeguardsIT {
         assertThat(verifier.verify(log, lotReceipt)).contains("of the 7 in its draw");
         assertThat(verifier.verify(log, ofLoser))
                 .containsPattern("the lot was number [5-7] of the 7");
+        for (var forgery :
+                Map.of(
+                                "\"state\":\"LEFT\"", "the lot was not drawn",
+                                "\"state\":\"DRAWN\",\"acceptsFewer\":true",
+                                        "the lot is not in the log as the receipt describes it")
+                        .entrySet()) {
+            var forged = lots.replace("\"state\":\"DRAWN\"", forgery.getKey());
+            Files.writeString(file, verifier.linked(forged.lines().toList()));
+            assertThat(verifier.verify(log, ofLoser))
+                    .contains("IllegalStateException: " + forgery.getValue());
+        }
         Files.writeString(
                 file,
                 verifier.linked(

@@ -4,12 +4,15 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static com.winemall.shop.Merchant.with;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
+import com.winemall.local.demo.BallotVerifier;
 import com.winemall.shop.Sale;
 import com.winemall.shop.Shopper;
 import com.winemall.shop.Wine;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -153,6 +156,87 @@ class SeveralWinesPagesIT extends ShoppingTest {
 
         assertThat(button("Enter the ballot")).isVisible();
         customer.entryIn(ballot).expect(404);
+        assertThat(page.locator(".notice.danger")).hasCount(0);
+        customer.awaitMails("BALLOT_ENTERED", "BALLOT_ENTRY_WITHDRAWN");
+    }
+
+    /// The customer takes three bottles or none, and the second wine has only one.
+    @Test
+    void a_customer_wins_one_wine_loses_the_second_and_checks_both_with_the_mailed_receipt()
+            throws Exception {
+        assumeTrue(BallotVerifier.canRun(), "Install Node.js to run the verifier");
+        var ballot = openBallot(Map.of(), 3, 1);
+        open(ballot);
+        choose(3, 3);
+        page.getByLabel("I take none of that wine").check();
+        button("Enter the ballot").click();
+        assertThat(heading("You are in the ballot")).isVisible();
+        var link = shop.awaitLink(customer.login().email(), pageOf(ballot) + "#receipt=");
+        var listed = closeList(ballot);
+        customer.awaitMails("BALLOT_LISTED");
+
+        shop.advanceClockTo(ballot.startsAt().plusSeconds(310));
+
+        assertThat(button("Pay 300,000 won")).isVisible();
+        assertThat(wine(0)).containsText("1st in the draw · 3 bottles for you");
+        assertThat(wine(1)).containsText("1st in the draw · no win");
+
+        customer.orderOf(customer.entryIn(ballot)).pay();
+        var outcomes =
+                eventually().until(() -> download(ballot, "outcomes"), it -> it.contains("PAID"));
+        var evidence =
+                new BallotVerifier.Evidence(
+                        listed.toString(),
+                        download(ballot, "lots"),
+                        download(ballot, "admissions"),
+                        outcomes,
+                        merchant.read("/api/events/receipt-keys").toString(),
+                        link.substring(link.indexOf('=') + 1));
+        var verdict = new BallotVerifier(Path.of("../..")).verify(evidence);
+        assertThat(verdict.words())
+                .contains(
+                        "Your lot is in the list",
+                        "3 units: 3 paid",
+                        "each bottle has gone where the draw");
+        assertThat(verdict.holds()).isTrue();
+
+        open("/");
+        page.navigate(link);
+        assertThat(page.getByLabel("A receipt from our emails")).hasValue(evidence.receipt());
+        button("Check").click();
+        assertThat(page.locator("[role=status] .success"))
+                .containsText("the draw gives you 3. Ordered: 3. Paid: 3.");
+        assertThat(page.getByText("each bottle has gone where the draw")).isVisible();
+    }
+
+    /// To the browser, a withdrawal through the API looks like a lot that the shop has deleted.
+    @Test
+    void a_lot_that_has_vanished_is_a_loud_failure() {
+        var ballot = openBallot(Map.of());
+        open(ballot);
+        choose(3);
+        button("Enter the ballot").click();
+        assertThat(heading("You are in the ballot")).isVisible();
+        customer.login().delete(ballot.path() + "/entries/me").expect(204);
+        closeList(ballot);
+
+        open(ballot);
+        button("Check").click();
+
+        assertThat(page.locator(".danger[role=alert]")).containsText("We have no entry of yours");
+        assertThat(page.locator("[role=status] .danger")).containsText("Your lot is missing");
+        assertThat(page.locator(".notice.success")).hasCount(0);
+    }
+
+    /// Returns the event with the hash of its list.
+    private JsonNode closeList(Sale ballot) {
+        shop.advanceClockTo(ballot.startsAt().plusSeconds(240));
+        return eventually()
+                .until(() -> merchant.read(ballot.path()), it -> it.get("ballot").has("listHash"));
+    }
+
+    private String download(Sale ballot, String file) {
+        return merchant.read(ballot.path() + "/" + file).asString("");
     }
 
     @Test
@@ -211,8 +295,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
             assertThat(page.getByText("Entries have closed")).isVisible();
             assertThat(page.locator(".offered input")).hasCount(0);
 
-            shop.advanceClockTo(ballot.startsAt().plusSeconds(240));
-            eventually().until(() -> merchant.read(ballot.path()).get("ballot").has("listHash"));
+            closeList(ballot);
             merchant.afterTest(() -> setBeaconDown(false));
             setBeaconDown(true);
             shop.advanceClockTo(ballot.startsAt().plusSeconds(310));

@@ -402,9 +402,26 @@ class StorefrontIT extends ShoppingTest {
         assertThat(page.getByText("Correct. Your lot came 2nd of the 3 in its draw.")).isVisible();
 
         var receipt = page.getByLabel("Receipt").inputValue();
-        checkReceipt(
-                signedWith("sub", "a-dropped-customer", receipt),
-                "Your place in the list does not match");
+        checkReceipt(signedWith("sub", "a-dropped-customer", receipt), "Your lot is missing");
+    }
+
+    @Test
+    void the_browser_keeps_the_receipt_of_a_lot_for_the_check() {
+        logIn();
+        var release = openLottery(60, Map.of());
+        open(release);
+        button("Enter the draw").click();
+        assertThat(page.getByText("You have entered for")).isVisible();
+        merchant.post(release.path() + "/cancellation", Map.of("message", "Corked."));
+        eventually()
+                .until(() -> shop.gateway().get(release.path() + "/lots", null).status() == 200);
+        page.route("**/lots/me", route -> refuse(route, 404, "ENTRY_NOT_FOUND"));
+
+        open(release);
+        button("Check").click();
+
+        assertThat(page.getByText("Your lot is in the list. The release ended before the draw."))
+                .isVisible();
     }
 
     @Test

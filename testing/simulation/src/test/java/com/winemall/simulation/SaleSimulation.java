@@ -64,6 +64,7 @@ class SaleSimulation {
                 "BALLOT PAID",
                 "BALLOT ENDED",
                 "BALLOT WRITTEN_OFF",
+                "BallotListed",
                 "BallotLost",
                 "BallotWinReduced",
                 "next lot",

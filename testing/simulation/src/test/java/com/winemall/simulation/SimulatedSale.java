@@ -116,7 +116,7 @@ final class SimulatedSale implements SimulatedService {
 
     /// As `BallotTimer`.
     Following changeBallot(Consumer<LockedBallot> rule) {
-        return changeOffer(offer -> rule.accept(new LockedBallot(offer, PAGES)));
+        return changeOffer(offer -> rule.accept(new LockedBallot(offer, PAGES, (_, hash) -> hash)));
     }
 
     /// As `EnterBallotHandler`.

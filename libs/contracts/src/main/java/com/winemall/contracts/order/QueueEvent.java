@@ -139,6 +139,59 @@ public sealed interface QueueEvent extends Message {
             @Nullable LocalizedText wine)
             implements QueueEvent {}
 
+    /// The customer has entered a ballot, or has changed the entry.
+    ///
+    /// @param ticket `at` in microseconds since 1970, so that each change has a number of its own
+    /// @param items the wines that the entry asks for
+    /// @param receipt a compact JWS with which the customer can prove the entry
+    @WireName("BallotEntered")
+    record BallotEntered(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            List<EnteredItem> items,
+            Instant listClosesAt,
+            Instant drawAt,
+            String receipt,
+            Instant at)
+            implements QueueEvent {
+        public BallotEntered {
+            items = List.copyOf(items);
+        }
+    }
+
+    /// What an entry asks of one wine of a ballot.
+    ///
+    /// @param packSize the bottles in one unit; absent for single bottles
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record EnteredItem(@Nullable LocalizedText wine, int quantity, @Nullable Integer packSize) {}
+
+    /// The customer has withdrawn the entry to a ballot.
+    ///
+    /// @param ticket `at` in microseconds since 1970
+    @WireName("BallotEntryWithdrawn")
+    record BallotEntryWithdrawn(
+            SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
+            implements QueueEvent {}
+
+    /// The list of a ballot has closed, and has a line for the customer's entry.
+    ///
+    /// @param ticket 0: each customer is told once
+    /// @param listHash the SHA-256 hash of the list's last line, in hexadecimal
+    /// @param receipt a compact JWS of that hash
+    @WireName("BallotListed")
+    record BallotListed(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            String listHash,
+            Instant drawAt,
+            String receipt,
+            Instant at)
+            implements QueueEvent {}
+
     /// The customer's lot has won nothing in the draw of a ballot.
     ///
     /// @param ticket 0: each customer is told once

@@ -39,11 +39,13 @@ public class AdmissionReceipts {
             "Set it to a private JWK on the curve P-256 with a kid, the same for all instances";
     private static final JOSEObjectType OF_PLACE = new JOSEObjectType("place-receipt+jwt");
     private static final JOSEObjectType OF_LOT = new JOSEObjectType("lot-receipt+jwt");
+    private static final JOSEObjectType OF_LIST = new JOSEObjectType("list-receipt+jwt");
 
     private final Lotteries lotteries;
     private final ECKey key;
     private final Es256.Signer places;
     private final Es256.Signer lots;
+    private final Es256.Signer lists;
 
     /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
     ///   the local mall and this is another installation
@@ -63,6 +65,7 @@ public class AdmissionReceipts {
             }
             this.places = signer(OF_PLACE, key);
             this.lots = signer(OF_LOT, key);
+            this.lists = signer(OF_LIST, key);
         } catch (ParseException | JOSEException | IllegalArgumentException _) {
             throw notPrivate();
         }
@@ -113,6 +116,17 @@ public class AdmissionReceipts {
                         .claim("acceptsFewer", acceptsFewer)
                         .claim("drawAt", drawAt.toString())
                         .claim("lotteryHash", lotteries.hashOf(ballot))
+                        .build());
+    }
+
+    /// Returns the shop's signed statement that a ballot has this list, and no other.
+    ///
+    /// @param listHash of the list's last line, which depends on all lots and on the terms
+    public String listReceipt(UUID ballot, String listHash) {
+        return lists.sign(
+                new JWTClaimsSet.Builder()
+                        .claim("pool", ballot.toString())
+                        .claim("listHash", listHash)
                         .build());
     }
 

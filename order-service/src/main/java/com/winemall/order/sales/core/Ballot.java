@@ -60,7 +60,7 @@ public record Ballot(
         ENTERING,
         /// The entries can no longer change, and are being written to the list.
         LISTING,
-        /// The draw waits for its time and for the beacon.
+        /// The entrants get the list's hash, and the draw waits for its time and for the beacon.
         LISTED,
         /// Each entry gets a lot with a score for each of its wines.
         SCORING,
@@ -86,5 +86,11 @@ public record Ballot(
 
     /// @param hash of its last line
     /// @param quantities the units of each item that are drawn
-    public record ClosedList(String hash, Instant closedAt, int lots, List<Integer> quantities) {}
+    /// @param receipt the signed hash; absent if version 1.0.0 has taken a step since the closing
+    public record ClosedList(
+            String hash,
+            Instant closedAt,
+            int lots,
+            List<Integer> quantities,
+            @Nullable String receipt) {}
 }

@@ -10,6 +10,10 @@ public interface Beacon {
     /// has no beacon.
     Optional<Round> roundAt(Instant time);
 
+    /// Verifies a round whose signature is known, without a call. Returns false if that fails,
+    /// because this instance could then verify no round for a draw.
+    boolean canVerify();
+
     /// Fetches a round and verifies its signature. Call it outside any transaction.
     ///
     /// @return empty while the round cannot be had

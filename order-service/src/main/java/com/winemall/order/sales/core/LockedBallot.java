@@ -1,6 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.sales.core.Ballot.Cursor;
 import com.winemall.order.sales.core.Ballot.Step;
@@ -32,6 +33,7 @@ public final class LockedBallot {
     private final BallotRecords records;
     private final BallotTerms terms;
     private final PageSizes sizes;
+    private final ListSigner signer;
     private final BallotOrders orders;
     private final Optional<BallotOutcomes> outcomes;
 
@@ -42,9 +44,10 @@ public final class LockedBallot {
     private Beacon.@Nullable Value beacon;
     private @Nullable String resultHash;
 
-    public LockedBallot(LockedOffer offer, PageSizes sizes) {
+    public LockedBallot(LockedOffer offer, PageSizes sizes, ListSigner signer) {
         this.offer = offer;
         this.sizes = sizes;
+        this.signer = signer;
         first = offer.first();
         records = first.records.ballot();
         terms = BallotTerms.of(offer.current());
@@ -84,7 +87,7 @@ public final class LockedBallot {
         switch (step) {
             case ENTERING -> closeEntries();
             case LISTING -> writeList();
-            case LISTED -> awaitBeacon();
+            case LISTED -> announceList();
             case SCORING -> score();
             case RANKING -> rank();
             case ORDERING, TELLING, SERVING -> serve();
@@ -113,10 +116,15 @@ public final class LockedBallot {
         if (entries.isEmpty()) {
             var quantities = offer.items().stream().map(BallotOrders::unitsOf).toList();
             file.endList(offer, records.lottery());
-            list = new Ballot.ClosedList(file.lastHash(), first.now, cursor.lines(), quantities);
+            list =
+                    new Ballot.ClosedList(
+                            file.lastHash(),
+                            first.now,
+                            cursor.lines(),
+                            quantities,
+                            signer.sign(first.id, file.lastHash()));
             records.store(OutcomeFile.emptyFor(offer));
             begin(Step.LISTED);
-            dueAt = terms.drawAt();
         } else {
             var former = records.whoLeft(customersOf(entries));
             records.withdraw(former);
@@ -128,8 +136,42 @@ public final class LockedBallot {
         records.append(BallotFile.Kind.LIST, file.added());
     }
 
+    /// Sends the signed hash to the entrants, at the pace of [#tell]. This is no step of its own,
+    /// because version 1.0.0 could not read a ballot in such a step.
+    private void announceList() {
+        var entries = records.entries(cursor.after(), sizes.notices());
+        if (entries.isEmpty()) {
+            awaitBeacon();
+            return;
+        }
+        var closed = Objects.requireNonNull(list);
+        var receipt =
+                Objects.requireNonNullElseGet(
+                        closed.receipt(), () -> signer.sign(first.id, closed.hash()));
+        for (var entry : entries) {
+            if (!isCalledOff(entry)) {
+                first.effects
+                        .notices()
+                        .add(
+                                new QueueEvent.BallotListed(
+                                        first.id,
+                                        entry.customerId(),
+                                        0,
+                                        first.plan.name(),
+                                        closed.hash(),
+                                        terms.drawAt(),
+                                        receipt,
+                                        first.now));
+            }
+        }
+        continueAfter(entries);
+        dueAt = first.now.plus(SaleTimes.RETURN_INTERVAL);
+    }
+
     private void awaitBeacon() {
-        if (first.now.isBefore(terms.drawAt()) || (terms.beacon() != null && beacon == null)) {
+        if (first.now.isBefore(terms.drawAt())) {
+            dueAt = terms.drawAt();
+        } else if (terms.beacon() != null && beacon == null) {
             idle();
         } else {
             begin(Step.SCORING);
@@ -306,8 +348,12 @@ public final class LockedBallot {
         if (page.isEmpty()) {
             begin(next);
         } else {
-            cursor = new Cursor(0, page.getLast().person(), 0, 0, 0, "");
+            continueAfter(page);
         }
+    }
+
+    private void continueAfter(List<BallotEntry> page) {
+        cursor = new Cursor(0, page.getLast().person(), 0, 0, 0, "");
     }
 
     private void begin(Step next) {
@@ -324,6 +370,14 @@ public final class LockedBallot {
         records.store(progress);
         outcomes.ifPresent(BallotOutcomes::store);
         return progress;
+    }
+
+    /// Makes the receipt of a list.
+    @FunctionalInterface
+    public interface ListSigner {
+
+        /// Returns a compact JWS.
+        String sign(SaleId offer, String listHash);
     }
 
     /// How much one transaction handles.

@@ -36,13 +36,15 @@ record BeaconSettings(
     /// @param genesisTime of round 1, in seconds since 1970
     /// @param period between two rounds, in seconds
     record Chain(
-            @DefaultValue("52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971")
-                    String hash,
-            @DefaultValue(
-                            "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a")
-                    String publicKey,
+            @DefaultValue(Chain.QUICKNET_HASH) String hash,
+            @DefaultValue(Chain.QUICKNET_KEY) String publicKey,
             @DefaultValue("1692803367") long genesisTime,
             @DefaultValue("3") int period) {
+
+        static final String QUICKNET_HASH =
+                "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
+        static final String QUICKNET_KEY =
+                "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a";
 
         Chain {
             if (!hash.matches("[0-9a-f]{64}")

@@ -26,6 +26,19 @@ class DrandBeacon implements Beacon {
 
     private static final int ANSWER_BYTES_MAX = 4096;
 
+    /// A round that quicknet has published. It tests the library, whatever chain the shop uses.
+    private static final Round KNOWN_ROUND =
+            new Round(
+                    BeaconSettings.Chain.QUICKNET_HASH,
+                    BeaconSettings.Chain.QUICKNET_KEY,
+                    SCHEME,
+                    1_692_803_367,
+                    3,
+                    1_000);
+
+    private static final String KNOWN_SIGNATURE =
+            "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
+
     private final BeaconSettings settings;
     private final RestClient http;
 
@@ -51,6 +64,17 @@ class DrandBeacon implements Beacon {
                         chain.genesisTime(),
                         chain.period(),
                         round));
+    }
+
+    @Override
+    public boolean canVerify() {
+        try {
+            RoundSignatures.verify(KNOWN_ROUND, KNOWN_SIGNATURE);
+            return true;
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            log.atError().setCause(e).log("known round of the beacon not verified");
+            return false;
+        }
     }
 
     @Override

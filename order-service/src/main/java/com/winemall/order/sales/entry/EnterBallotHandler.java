@@ -6,6 +6,7 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
+import com.winemall.order.sales.BallotReceipts;
 import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
@@ -35,6 +36,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Changes the entries of ballots. Each change shares the lock that closing the list takes alone,
 /// so it is either in the list or refused.
+///
+/// The mail about an entry goes into the outbox with the entry's commit. Its customer therefore has
+/// a receipt, whatever happens to the row afterwards.
 @Component
 @Transactional
 public class EnterBallotHandler {
@@ -46,6 +50,7 @@ public class EnterBallotHandler {
     private final Buyers buyers;
     private final PackSizes packSizes;
     private final StaffDecisions decisions;
+    private final BallotReceipts receipts;
     private final Outbox outbox;
     private final Clock clock;
 
@@ -55,6 +60,7 @@ public class EnterBallotHandler {
             Buyers buyers,
             PackSizes packSizes,
             StaffDecisions decisions,
+            BallotReceipts receipts,
             Outbox outbox,
             Clock clock) {
         this.ballots = ballots;
@@ -62,6 +68,7 @@ public class EnterBallotHandler {
         this.buyers = buyers;
         this.packSizes = packSizes;
         this.decisions = decisions;
+        this.receipts = receipts;
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -99,8 +106,39 @@ public class EnterBallotHandler {
             }
             answers.add(refusal);
         }
-        ballots.enter(offer.id(), accepted.values(), rules.now());
+        var changed = ballots.enter(offer.id(), accepted.values(), rules.now());
+        outbox.addUnhurried(
+                accepted.values().stream()
+                        .map(Ballots.Entrant::entry)
+                        .filter(it -> changed.contains(it.customerId()))
+                        .map(it -> SaleChanges.outgoing(confirmation(offer, it, rules.now())))
+                        .toList());
         return answers;
+    }
+
+    private QueueEvent confirmation(Offer offer, BallotEntry entry, Instant now) {
+        List<QueueEvent.EnteredItem> items = new ArrayList<>();
+        for (int i = 0; i < entry.units().size(); i++) {
+            var item = offer.items().get(i);
+            int units = entry.units().get(i);
+            if (units > 0) {
+                int packSize = packSizes.of(item.plan().productId());
+                items.add(
+                        new QueueEvent.EnteredItem(
+                                item.wine(), units, packSize > 1 ? packSize : null));
+            }
+        }
+        var terms = BallotTerms.of(offer);
+        return new QueueEvent.BallotEntered(
+                offer.id(),
+                entry.customerId(),
+                ticketOf(now),
+                offer.first().plan().name(),
+                items,
+                terms.listClosesAt(),
+                terms.drawAt(),
+                receipts.ofEntry(offer, entry),
+                now);
     }
 
     public static BallotEntry entryOf(EnterSale request) {
@@ -129,10 +167,21 @@ public class EnterBallotHandler {
                                 || earlier.contains(it.customerId()));
     }
 
+    /// A withdrawal is mailed, too, so that the last mail about an entry says what the list must
+    /// have.
     public Optional<Refusal> withdraw(SaleId offer, CustomerId customer) {
-        var refusal = lock(offer).whyClosed();
-        if (refusal.isEmpty()) {
+        var rules = lock(offer);
+        var refusal = rules.whyClosed();
+        if (refusal.isEmpty() && ballots.entryOf(offer, customer).isPresent()) {
             ballots.recordsOf(offer).withdraw(Set.of(customer));
+            var notice =
+                    new QueueEvent.BallotEntryWithdrawn(
+                            offer,
+                            customer,
+                            ticketOf(rules.now()),
+                            rules.offer().first().plan().name(),
+                            rules.now());
+            outbox.addUnhurried(List.of(SaleChanges.outgoing(notice)));
         }
         return refusal;
     }
@@ -175,7 +224,7 @@ public class EnterBallotHandler {
         return refusal;
     }
 
-    /// An entry can be excluded more than once, and each time needs a mail of its own.
+    /// An entry can change or be excluded more than once, and each time needs a mail of its own.
     private static long ticketOf(Instant now) {
         return ChronoUnit.MICROS.between(Instant.EPOCH, now);
     }

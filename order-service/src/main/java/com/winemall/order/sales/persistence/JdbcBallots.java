@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -93,8 +94,8 @@ class JdbcBallots implements Ballots {
 
     /// The rows are written in the order of the customers, to avoid deadlocks.
     @Override
-    public void enter(SaleId offer, Collection<Entrant> entrants, Instant now) {
-        jdbc.sql(
+    public Set<CustomerId> enter(SaleId offer, Collection<Entrant> entrants, Instant now) {
+        return jdbc.sql(
                         """
                         insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox, entered_at)
                         select :offer, customer_id, person, translate(units, '[]', '{}')::integer[], fewer, mailbox, :now
@@ -104,6 +105,10 @@ class JdbcBallots implements Ballots {
                         on conflict (offer_id, customer_id) do update
                         set units = excluded.units, accepts_fewer = excluded.accepts_fewer, withdrawn = false,
                             mailbox = coalesce(ballot_entry.mailbox, excluded.mailbox)
+                        where ballot_entry.withdrawn
+                           or (ballot_entry.units, ballot_entry.accepts_fewer) <> (excluded.units, excluded.accepts_fewer)
+                           or ballot_entry.mailbox is null and excluded.mailbox is not null
+                        returning customer_id
                         """)
                 .param("offer", offer.value())
                 .param("now", utc(now))
@@ -112,7 +117,8 @@ class JdbcBallots implements Ballots {
                 .param("units", texts(entrants, it -> it.entry().units()))
                 .param("fewer", texts(entrants, it -> it.entry().acceptsFewer()))
                 .param("mailboxes", texts(entrants, Entrant::mailbox))
-                .update();
+                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .set();
     }
 
     @Override

@@ -30,11 +30,17 @@ record BallotForm(
 
     private static final Duration ENTRIES_MAX = Duration.ofDays(56);
 
-    /// Names the round of the beacon.
+    /// Names the round of the beacon. A server that could not verify it is noticed now, and not at
+    /// the draw.
     BallotTerms terms(Beacon beacon) {
         var round = Boolean.FALSE.equals(usesBeacon) ? null : beacon.roundAt(drawAt).orElse(null);
         if (round == null && Boolean.TRUE.equals(usesBeacon)) {
             throw ProblemException.invalid("ballot.usesBeacon", "needs a shop that has a beacon");
+        }
+        if (round != null && !beacon.canVerify()) {
+            throw ProblemException.invalid(
+                    "ballot.usesBeacon",
+                    "must be false while the server cannot verify the beacon; its log has the reason");
         }
         return new BallotTerms(
                 entriesUntil,

@@ -3,7 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.firstcome.batches.EntryApi.Decision;
-import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.order.sales.BallotReceipts;
 import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.core.Ballot;
 import com.winemall.order.sales.core.BallotEntry;
@@ -33,14 +33,14 @@ class BallotRequests implements CustomerRequests {
     private final Ballots ballots;
     private final KnownSales known;
     private final SaleViews views;
-    private final AdmissionReceipts receipts;
+    private final BallotReceipts receipts;
 
     BallotRequests(
             EnterBallotHandler entering,
             Ballots ballots,
             KnownSales known,
             SaleViews views,
-            AdmissionReceipts receipts) {
+            BallotReceipts receipts) {
         this.entering = entering;
         this.ballots = ballots;
         this.known = known;
@@ -74,7 +74,7 @@ class BallotRequests implements CustomerRequests {
     }
 
     String receiptOf(Sale ballot, Caller caller) {
-        return receipt(known.offer(ballot.id().value()), stored(ballot, caller.id()));
+        return receipts.ofEntry(known.offer(ballot.id().value()), stored(ballot, caller.id()));
     }
 
     /// @throws ProblemException if the customer has no entry
@@ -112,7 +112,7 @@ class BallotRequests implements CustomerRequests {
                 null,
                 null,
                 BallotTerms.of(offer).drawAt(),
-                receipt(offer, entry),
+                receipts.ofEntry(offer, entry),
                 items,
                 entry.acceptsFewer(),
                 exclusion == null ? null : Boolean.TRUE,
@@ -134,15 +134,6 @@ class BallotRequests implements CustomerRequests {
                                 it.orderId()))
                 .findAny()
                 .orElseGet(() -> EntryItem.of(wine, units, null));
-    }
-
-    private String receipt(Offer offer, BallotEntry entry) {
-        return receipts.ballotReceipt(
-                offer.id().value(),
-                entry.customerId().value(),
-                BallotTerms.of(offer).drawAt(),
-                entry.units(),
-                entry.acceptsFewer());
     }
 
     @Override

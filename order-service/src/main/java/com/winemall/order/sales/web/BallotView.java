@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param beacon absent if only the shop's secret decides
 /// @param entries that were not withdrawn
 /// @param listHash of the last line of the list of lots; absent until that is published
+/// @param listReceipt a compact JWS of `listHash`; it may be absent if version 1.0.0 ran the ballot
 record BallotView(
         Instant entriesUntil,
         Instant exclusionsUntil,
@@ -21,4 +22,5 @@ record BallotView(
         BallotStage stage,
         int entries,
         @Nullable String listHash,
+        @Nullable String listReceipt,
         @Nullable Instant listClosedAt) {}

@@ -69,6 +69,7 @@ class PublishedBallots {
                         ? sums.get(offer.id() + "/entries", _ -> ballots.countEntries(offer.id()))
                         : list.lots(),
                 list == null ? null : list.hash(),
+                list == null ? null : list.receipt(),
                 list == null ? null : list.closedAt());
     }
 

@@ -53,6 +53,7 @@ class BallotTest {
     private final StoredBallot tables = records.ballot();
     private final List<Order> orders = new ArrayList<>();
     private final List<QueueEvent> notices = new ArrayList<>();
+    private final List<QueueEvent> announcements = new ArrayList<>();
     private final List<CustomerId> people =
             IntStream.range(0, 6)
                     .mapToObj(i -> new CustomerId(new UUID(3, i)))
@@ -133,7 +134,9 @@ class BallotTest {
                                                 lottery.secret(),
                                                 Lottery.hash(tables.result.getFirst()))));
         assertThat(tables.progress().list())
-                .isEqualTo(new Ballot.ClosedList(listHash, CLOSING, 1, List.of(2)));
+                .isEqualTo(
+                        new Ballot.ClosedList(
+                                listHash, CLOSING, 1, List.of(2), "signed " + listHash));
         assertThat(tables.lots).hasSize(1);
     }
 
@@ -286,6 +289,40 @@ class BallotTest {
 
         assertThat(ordered()).containsExactly("0:[1]", "1:[1]");
         assertThat(tables.outcomes).isEmpty();
+    }
+
+    @Test
+    void each_entrant_gets_the_signed_hash_once_when_the_list_closes_and_one_page_at_a_time() {
+        open(1);
+        IntStream.range(0, 5).forEach(i -> enter(i, false, 1));
+        runTo(Step.LISTED);
+
+        step();
+        ballot(LockedBallot::handleDue);
+        assertThat(announcements).hasSize(2);
+        step();
+        step();
+        assertThat(step().dueAt()).isEqualTo(DRAW);
+        assertThat(announcements).hasSize(5);
+
+        runTo(Step.SERVING);
+        var hash = Lottery.hash(tables.list.getLast());
+        assertThat(announcements)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
+                .containsExactlyInAnyOrderElementsOf(
+                        people.stream()
+                                .limit(5)
+                                .map(it ->
+                                        new QueueEvent.BallotListed(
+                                                ID,
+                                                it,
+                                                0,
+                                                "Rare",
+                                                hash,
+                                                DRAW,
+                                                "signed " + hash,
+                                                CLOSING))
+                                .toList());
     }
 
     @Test
@@ -449,6 +486,7 @@ class BallotTest {
         records.at(ENTRIES_END);
         assertThat(stage()).isEqualTo(BallotStage.REVIEW);
         runTo(Step.LISTED);
+        step();
         assertThat(stage()).isEqualTo(BallotStage.LISTED);
 
         records.at(END);
@@ -879,7 +917,8 @@ class BallotTest {
     }
 
     private Ballot ballot(Function<LockedBallot, Ballot> rule) {
-        return change(it -> rule.apply(new LockedBallot(it, new LockedBallot.PageSizes(2, 2, 2))));
+        var sizes = new LockedBallot.PageSizes(2, 2, 2);
+        return change(it -> rule.apply(new LockedBallot(it, sizes, (_, hash) -> "signed " + hash)));
     }
 
     private void then(Consumer<LockedOffer> rule) {
@@ -895,7 +934,9 @@ class BallotTest {
         locked.finish();
         offer = locked.current();
         orders.addAll(locked.first().effects.placedOrders());
-        notices.addAll(locked.first().effects.notices());
+        for (var notice : locked.first().effects.notices()) {
+            (notice instanceof QueueEvent.BallotListed ? announcements : notices).add(notice);
+        }
         return result;
     }
 

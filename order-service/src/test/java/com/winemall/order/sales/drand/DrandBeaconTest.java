@@ -63,6 +63,11 @@ class DrandBeaconTest {
     }
 
     @Test
+    void a_known_round_is_verified_without_a_relay() {
+        assertThat(beacon("relays", "http://127.0.0.1:1").canVerify()).isTrue();
+    }
+
+    @Test
     void the_randomness_comes_from_the_verified_signature() {
         assertThat(findAt(signing(ROUND_1000.signature()) + "/")).contains(ROUND_1000);
     }

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A ballot of three wines loses Redis, its beacon and order-service, and still ends with the
-/// orders that the published verifier computes.
+/// orders that the published verifier computes, and with its account of every bottle.
 public final class BallotDemo extends Demo {
 
     private static final int CUSTOMERS = 300;
@@ -56,6 +56,7 @@ public final class BallotDemo extends Demo {
     private final Map<String, List<Integer>> lastEntries = new HashMap<>();
     private List<String> wines = List.of();
     private String id = "";
+    private String receipt = "";
     private List<Place> places = List.of();
 
     /// @param kill kills all instances of order-service
@@ -100,6 +101,12 @@ public final class BallotDemo extends Demo {
             winnersPay(winners, sleeper);
             theOthersAreTold(winners);
             theNextLotIsServed(sleeper);
+            var account = accountOfBottles(listed);
+            boolean holds = finish();
+            step("The verifier's account of every bottle:");
+            out.print(account.indent(2));
+            out.flush();
+            return holds;
         }
         return finish();
     }
@@ -165,6 +172,7 @@ public final class BallotDemo extends Demo {
                 CUSTOMERS, CHANGES, WITHDRAWALS);
         atOnce(customers, it -> enter(it, customers.indexOf(it)));
         atOnce(customers.subList(0, CHANGES), it -> enter(it, customers.indexOf(it) + 1));
+        receipt = enter(customers.get(CHANGES), CHANGES).body().get("lotReceipt").asString();
         int staying = CUSTOMERS - WITHDRAWALS;
         atOnce(
                 customers.subList(staying, CUSTOMERS),
@@ -235,15 +243,50 @@ public final class BallotDemo extends Demo {
 
     private boolean verifies(JsonNode listed) throws IOException, InterruptedException {
         step("The verifier repeats the draw, with the list's hash from before it.");
-        var verdict =
-                verifier.verify(
-                        listed.toString(),
-                        read(path() + "/lots").asString(),
-                        read(path() + "/admissions").asString());
-        out.print(verdict.words().indent(2));
-        check("the list, the beacon and the result verify", verdict.holds());
+        var verdict = verify(listed, "");
+        if (!verdict.holds()) {
+            out.print(verdict.words().indent(2));
+        }
+        check("a receipt, the list, the beacon and the result verify", verdict.holds());
         places = verdict.places();
         return verdict.holds();
+    }
+
+    /// Returns the verifier's words.
+    private String accountOfBottles(JsonNode listed) throws IOException, InterruptedException {
+        int bottles = BOTTLES.stream().mapToInt(Integer::intValue).sum();
+        await(
+                "the outcomes have all payments",
+                "bottles paid, by the published outcomes",
+                bottles,
+                () ->
+                        outcomes()
+                                .lines()
+                                .map(JsonMapper.shared()::readTree)
+                                .filter(it -> is(it, "event", "PAID"))
+                                .mapToLong(it -> it.get("units").asLong())
+                                .sum());
+        var verdict = verify(listed, outcomes());
+        check(
+                "each bottle went where the rules send it",
+                verdict.holds() && verdict.words().contains("each bottle has gone where the draw"));
+        return verdict.words();
+    }
+
+    private String outcomes() {
+        return read(path() + "/outcomes").asString("");
+    }
+
+    private BallotVerifier.Verdict verify(JsonNode listed, String outcomes)
+            throws IOException, InterruptedException {
+        return verifier.verify(
+                new BallotVerifier.Evidence(
+                        listed.toString(),
+                        read(path() + "/lots").asString(),
+                        read(path() + "/admissions").asString(),
+                        outcomes,
+                        read("/api/events/receipt-keys").toString(),
+                        receipt));
     }
 
     private void compareOrders(List<Customer> winners) {
@@ -285,6 +328,10 @@ public final class BallotDemo extends Demo {
                 "other entrants mailed once",
                 others.size(),
                 () -> mailed(others, "BALLOT_LOST").size());
+        check(
+                "entrants mailed the list's signed hash",
+                entrants.size(),
+                mailed(List.copyOf(entrants.values()), "BALLOT_LISTED").size());
         var last =
                 mailed(winners, "ORDER_ACCEPTED").stream()
                         .max(Comparator.naturalOrder())
@@ -317,7 +364,6 @@ public final class BallotDemo extends Demo {
         check(
                 "the next lot has bought the unpaid bottle",
                 isServed.getAsBoolean() && is(pay(heir), "status", "PREPARING"));
-        mall.post(path() + "/close", admin, Map.of()).expect(200);
         await(
                 "all bottles are sold",
                 "bottles left",

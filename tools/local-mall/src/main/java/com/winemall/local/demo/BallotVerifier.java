@@ -16,11 +16,24 @@ import java.util.List;
 /// @param project the root of the repository
 public record BallotVerifier(Path project) {
 
-    /// @param units that this place wins; 0 for none
-    record Place(String wine, int place, String person, int units) {}
+    /// What an entrant has saved, each as the shop has sent it.
+    ///
+    /// @param event after its list has closed
+    /// @param keys the JWK set of the receipts
+    public record Evidence(
+            String event,
+            String list,
+            String result,
+            String outcomes,
+            String keys,
+            String receipt) {}
 
+    /// @param units that this place wins; 0 for none
+    public record Place(String wine, int place, String person, int units) {}
+
+    /// @param words what the verifier has found, in English
     /// @param places of all lots, by wine; empty unless the ballot verifies
-    record Verdict(boolean holds, String words, List<Place> places) {}
+    public record Verdict(boolean holds, String words, List<Place> places) {}
 
     /// Returns whether Node.js is installed.
     public static boolean canRun() throws InterruptedException {
@@ -41,16 +54,31 @@ public record BallotVerifier(Path project) {
         }
     }
 
-    Verdict verify(String event, String list, String result)
-            throws IOException, InterruptedException {
+    /// Runs `docs/verify-ballot.mjs` with the Node.js on the `PATH`.
+    public Verdict verify(Evidence evidence) throws IOException, InterruptedException {
         List<Path> files = new ArrayList<>();
         try {
             var command = new ArrayList<>(List.of("node", "docs/verify-ballot.mjs"));
-            for (var content : List.of(event, list, result)) {
+            for (var content :
+                    List.of(
+                            evidence.event(),
+                            evidence.list(),
+                            evidence.result(),
+                            evidence.outcomes(),
+                            evidence.keys())) {
                 files.add(Files.createTempFile("ballot", ".json"));
                 command.add(Files.writeString(files.getLast(), content).toString());
             }
-            var process = new ProcessBuilder(command).directory(project.toFile()).start();
+            command.add(command.size() - 1, "--keys");
+            command.addAll(List.of("--receipt", evidence.receipt()));
+            // A second pipe could fill up while the first is read.
+            var said = Files.createTempFile("ballot", ".txt");
+            files.add(said);
+            var process =
+                    new ProcessBuilder(command)
+                            .directory(project.toFile())
+                            .redirectError(said.toFile())
+                            .start();
             var places =
                     new String(process.getInputStream().readAllBytes(), UTF_8)
                             .lines()
@@ -62,8 +90,7 @@ public record BallotVerifier(Path project) {
                                             it[2],
                                             Integer.parseInt(it[3])))
                             .toList();
-            var words = new String(process.getErrorStream().readAllBytes(), UTF_8);
-            return new Verdict(process.waitFor() == 0, words, places);
+            return new Verdict(process.waitFor() == 0, Files.readString(said), places);
         } finally {
             for (var file : files) {
                 Files.delete(file);

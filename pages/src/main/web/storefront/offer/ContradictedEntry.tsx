@@ -1,0 +1,38 @@
+import { useEffect, useState } from "preact/hooks";
+import { proofTexts as text } from "../../messages/later";
+import { keepFirstReceipt, keepReceipt, keptReceipt } from "../keptReceipt";
+import { LotReceipt } from "../release/InLottery";
+import { claimsOf } from "../release/signedClaims";
+
+/** The shop signs an entry anew for each answer, so only the claims can be compared. */
+function entryIn(receipt: string | undefined) {
+  const claims = receipt && claimsOf(receipt);
+  return claims && JSON.stringify([claims.items, claims.acceptsFewer]);
+}
+
+/** @param shown the receipt of the entry that the shop shows now; absent if it shows none */
+export function ContradictedEntry({ event, shown }: { event: string; shown: string | undefined }) {
+  const [isContradicted, setContradicted] = useState(false);
+  useEffect(() => {
+    // The entry may have been made on another device.
+    keepFirstReceipt(event, shown);
+    setContradicted(entryIn(keptReceipt(event)) !== entryIn(shown));
+  }, [event, shown]);
+  if (!isContradicted) return null;
+
+  const accept = () => {
+    keepReceipt(event, shown);
+    setContradicted(false);
+  };
+  return (
+    <div class="notice danger stack" role="alert">
+      <p>{shown ? text.entryChanged : text.entryMissing}</p>
+      <LotReceipt event={event} />
+      <p>
+        <button class="link" type="button" onClick={accept}>
+          {text.itWasMe}
+        </button>
+      </p>
+    </div>
+  );
+}
