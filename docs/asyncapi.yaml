@@ -706,10 +706,11 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.events"
-    summary: "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed."
+    summary: "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed. Records when accounts were blocked."
     tags:
       - name: order-service
     messages:
+      - $ref: "#/channels/user.events/messages/CustomerChanged"
       - $ref: "#/channels/user.events/messages/CustomerLeft"
   coupon-service.receive.user.events:
     action: receive
@@ -6433,6 +6434,19 @@ components:
               unclaimed: false
               unconfirmed: false
               minor: true
+        - name: blocked
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 2
+            email: sommelier@example.com
+            name: Kim Sommelier
+            locale: en
+            at: "2026-01-02T03:04:05.006007Z"
+            membership:
+              groups: []
+              unclaimed: false
+              unconfirmed: false
+              blocked: true
     CustomerBecameVip:
       name: CustomerBecameVip
       description: A member became a VIP by a paid order of 100 bottles or more.
@@ -7026,7 +7040,10 @@ components:
         minor:
           type: boolean
           description: true if the age check has found a minor and has not been passed since; else absent
-      description: What decides which mails a member gets.
+        blocked:
+          type: boolean
+          description: true if staff have blocked the account; else absent
+      description: "What decides which mails a member gets, and whether the member can log in."
     OfferedShare:
       type: object
       required:

@@ -154,7 +154,7 @@ class Wine {
           isOrdered &&
           !isPaid &&
           units === holds &&
-          Date.parse(at) >= orderedAt + 1000 * this.terms.paymentSeconds - SKEW &&
+          Date.parse(at) >= this.deadlineOf(claim) - SKEW &&
           this.give(claim, -units)
         );
       case "CANCELLED":
@@ -195,8 +195,14 @@ class Wine {
    * although their winner may not have chosen that.
    * @param {Outcome} line
    */
-  isIntervention({ event, by, reason }) {
+  isIntervention({ event, place = 0, by, reason }) {
     switch (event) {
+      case "LAPSED":
+        return (
+          !!this.closing &&
+          this.deadlineOf(this.claimAt(place)) < Date.parse(this.terms.endsAt) - SKEW &&
+          this.hasTaker()
+        );
       case "CANCELLED":
         return by !== "CUSTOMER";
       case "PASSED_OVER":
@@ -227,6 +233,14 @@ class Wine {
       return waits && takes(lot, this.item, this.account.free) > 0 && among(lot);
     };
     return this.lots.findIndex(isNext) + 1;
+  }
+
+  /**
+   * Returns the end of the time to pay that the list has promised, in milliseconds.
+   * @param {Claim} claim
+   */
+  deadlineOf({ orderedAt = Infinity }) {
+    return orderedAt + 1000 * this.terms.paymentSeconds;
   }
 
   hasTaker() {

@@ -40,6 +40,7 @@ class TableOwnersTest {
                             "withdrawal",
                             "staff_action",
                             "former_customer",
+                            "account_block",
                             "unpaid_limit",
                             "shortage",
                             "pack_size"),

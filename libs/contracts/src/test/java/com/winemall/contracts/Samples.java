@@ -1134,7 +1134,18 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new Membership(List.of(), false, false, null, true)));
+                        new Membership(List.of(), false, false, null, true, null)));
+        add(
+                Topics.USER_EVENTS,
+                "blocked",
+                new CustomerChanged(
+                        CUSTOMER,
+                        2,
+                        "sommelier@example.com",
+                        "Kim Sommelier",
+                        "en",
+                        AT,
+                        new Membership(List.of(), false, false, null, null, true)));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerLeft(CUSTOMER, 4, AT));
         add(

@@ -238,7 +238,8 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     CustomerLeft.class),
                             receives(
                                     "order-service",
-                                    "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed.",
+                                    "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed. Records when accounts were blocked.",
+                                    CustomerChanged.class,
                                     CustomerLeft.class),
                             receives(
                                     "coupon-service",

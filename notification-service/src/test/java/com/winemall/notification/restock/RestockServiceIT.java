@@ -200,7 +200,7 @@ class RestockServiceIT {
                         "Jane",
                         "en",
                         TestClock.now(),
-                        new Membership(List.of(), false, false, null, true)));
+                        new Membership(List.of(), false, false, null, true, null)));
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
 

@@ -16,6 +16,9 @@ public interface Buyers {
     /// Returns those of the customers who have deleted their accounts.
     Set<CustomerId> whoLeft(Collection<CustomerId> among);
 
+    /// Returns whether the customer's account has been blocked at any moment since this time.
+    boolean wasBlockedSince(CustomerId customer, Instant time);
+
     /// Returns what customers have paid for orders since a time, less refunds and chargebacks, with
     /// the highest amount first. Former customers are left out, and so are test payments once the
     /// shop is live.

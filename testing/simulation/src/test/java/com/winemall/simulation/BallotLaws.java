@@ -3,9 +3,11 @@ package com.winemall.simulation;
 import static com.winemall.simulation.SaleWorld.require;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Offer;
@@ -32,6 +34,9 @@ final class BallotLaws {
     /// The wines and persons of the orders from which staff have taken units.
     private final Set<List<String>> takenByStaff = new HashSet<>();
 
+    /// The orders that were unpaid when staff blocked their customers.
+    private final Set<OrderId> blocked = new HashSet<>();
+
     /// The units of each wine that were written off before it ended.
     private final Map<String, Integer> writtenOff = new HashMap<>();
 
@@ -55,6 +60,10 @@ final class BallotLaws {
                 writtenOff.put(item.wine().toString(), item.current().shrinkage().writtenOff());
             }
         }
+    }
+
+    void staffHaveBlocked(Order order) {
+        blocked.add(order.id());
     }
 
     void staffHaveTakenFrom(Order order, LineItem line) {
@@ -138,6 +147,10 @@ final class BallotLaws {
 
     /// It also must not accuse staff of what a customer did.
     private void theVerifierReportsWhatStaffDid(BallotVerifier verifier) {
+        blocked.stream()
+                .map(orders::get)
+                .filter(it -> it.status() == OrderStatus.TIMEOUT)
+                .forEach(order -> order.linesLeft().forEach(it -> staffHaveTakenFrom(order, it)));
         var reported = verifier.interventions.stream().map(BallotLaws::lotOf).toList();
         require(reported.containsAll(takenByStaff), "staff have taken bottles unnoticed");
         for (var line : verifier.interventions) {

@@ -141,6 +141,11 @@ final class BallotVerifier {
                 var promised = lot.orderedAt.plusSeconds(terms.get("paymentSeconds").asLong());
                 require(isReached(promised), "the lot had time to pay until " + promised);
                 lot.gain(-units);
+                var end = Instant.parse(terms.get("endsAt").asString());
+                intervenesIf(
+                        wine.isClosed
+                                && promised.isBefore(end.minus(CLOCKS_DIFFER))
+                                && isWanted(wine));
             }
             case "CANCELLED", "REFUNDED" -> {
                 require(lot.orderedAt != null && lot.held >= units, "the lot has no such order");
@@ -185,7 +190,7 @@ final class BallotVerifier {
     }
 
     private void applyTo(Drawn wine, int units) {
-        boolean isWanted = wine.takers().anyMatch(it -> !isAtLimit(it));
+        boolean isWanted = isWanted(wine);
         switch (text("event")) {
             case "ADDED" -> wine.free += units;
             case "WRITTEN_OFF", "SOLD_AT_COUNTER" -> {
@@ -212,6 +217,10 @@ final class BallotVerifier {
 
     Stream<Lot> lots() {
         return wines.values().stream().flatMap(it -> it.lots.stream());
+    }
+
+    private boolean isWanted(Drawn wine) {
+        return wine.takers().anyMatch(it -> !isAtLimit(it));
     }
 
     private boolean isAtLimit(Lot lot) {

@@ -32,6 +32,7 @@ final class SimulatedBallot implements BallotRecords {
     final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
     final NavigableMap<String, BallotLot> lots = new TreeMap<>();
     final Set<CustomerId> former = new HashSet<>();
+    final Set<CustomerId> blocked = new HashSet<>();
     final List<String> list = new ArrayList<>();
     final List<String> result = new ArrayList<>();
     final List<String> outcomes = new ArrayList<>();
@@ -82,6 +83,11 @@ final class SimulatedBallot implements BallotRecords {
     @Override
     public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
         return among.stream().filter(former::contains).collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean wasBlockedSince(CustomerId customer, Instant time) {
+        return blocked.contains(customer);
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotEntryRules;
@@ -30,7 +31,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
             new Order.Cancellation(CancelReason.OPERATOR, null);
 
     Following act() {
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(15)) {
             case 0, 1, 2 -> changeTheTerms();
             case 3 -> sale.command(OfferRules::close);
             case 4 -> sale.command(random.nextBoolean() ? OfferRules::open : it -> it.delete(NAME));
@@ -43,6 +44,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
             case 9 -> changeAnOrder((it, _) -> it.cancel(BY_STAFF));
             case 10 -> changeAnOrder((it, unit) -> it.reductions().cancel(unit, BY_STAFF));
             case 11, 12 -> changeAnOrder(this::refund);
+            case 13 -> withAny(sale.orders(), this::blockTheWinner);
             default ->
                     changeAnOrder((it, _) ->
                             it.deadlines().extendTo(orders.now().plusSeconds(random.nextInt(90))));
@@ -108,6 +110,14 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
                             entry.excluded()
                                     ? null
                                     : new BallotEntry.Exclusion("Related", orders.now())));
+        }
+        return Following.nothing();
+    }
+
+    private Following blockTheWinner(Order order) {
+        if (order.status() == OrderStatus.NOTPAYED) {
+            sale.ballot.blocked.add(order.customerId());
+            laws.staffHaveBlocked(order);
         }
         return Following.nothing();
     }

@@ -17,6 +17,7 @@ import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.LeaveHandler;
 import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
 import com.winemall.user.session.Revocations;
 import com.winemall.user.session.Sessions;
@@ -51,6 +52,7 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerRecordController {
 
     private final Members members;
+    private final MemberEvents events;
     private final CustomerGroups groups;
     private final AdvertisingConsents consents;
     private final ClaimAccountHandler claimAccount;
@@ -61,6 +63,7 @@ class CustomerRecordController {
 
     CustomerRecordController(
             Members members,
+            MemberEvents events,
             CustomerGroups groups,
             AdvertisingConsents consents,
             ClaimAccountHandler claimAccount,
@@ -69,6 +72,7 @@ class CustomerRecordController {
             Revocations revocations,
             Clock clock) {
         this.members = members;
+        this.events = events;
         this.groups = groups;
         this.consents = consents;
         this.claimAccount = claimAccount;
@@ -117,6 +121,7 @@ class CustomerRecordController {
             revocations.revoke(member.id(), member.version());
             sessions.endAllBut(null, member.id());
             members.saveAndFlush(member);
+            events.publishChange(member);
             SecurityLog.about(member.id()).addKeyValue("by", caller.id()).log("account blocked");
         }
     }
@@ -129,6 +134,7 @@ class CustomerRecordController {
         if (member.block() != null) {
             member.unblock();
             members.saveAndFlush(member);
+            events.publishChange(member);
             SecurityLog.about(member.id()).addKeyValue("by", caller.id()).log("account unblocked");
         }
     }

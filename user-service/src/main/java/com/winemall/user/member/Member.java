@@ -300,7 +300,8 @@ public final class Member extends EntityWithAssignedId<UUID> {
                 isUnclaimed(),
                 !emailConfirmed && !isUnclaimed(),
                 decision,
-                isKnownMinor() ? true : null);
+                isKnownMinor() ? true : null,
+                blockedAt != null ? true : null);
     }
 
     /// Marks a new member as an imported account, which its customer has to claim by a link.

@@ -5,20 +5,22 @@ import com.winemall.contracts.CustomerGroupId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What decides which mails a member gets.
+/// What decides which mails a member gets, and whether the member can log in.
 ///
 /// @param groups the merchant's groups that the member is in
 /// @param unclaimed true if the merchant has imported the account, and its owner has not claimed it
 /// @param unconfirmed true if the member signed up with the address and has not confirmed it
 /// @param advertising absent if the member has not decided, or has yet to confirm their address
 /// @param minor true if the age check has found a minor and has not been passed since; else absent
+/// @param blocked true if staff have blocked the account; else absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Membership(
         List<CustomerGroupId> groups,
         boolean unclaimed,
         boolean unconfirmed,
         @Nullable AdvertisingDecision advertising,
-        @Nullable Boolean minor) {
+        @Nullable Boolean minor,
+        @Nullable Boolean blocked) {
 
     public Membership {
         groups = List.copyOf(groups);
@@ -29,6 +31,6 @@ public record Membership(
             boolean unclaimed,
             boolean unconfirmed,
             @Nullable AdvertisingDecision advertising) {
-        this(groups, unclaimed, unconfirmed, advertising, null);
+        this(groups, unclaimed, unconfirmed, advertising, null, null);
     }
 }

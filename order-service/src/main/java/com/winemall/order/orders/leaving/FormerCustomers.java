@@ -9,6 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.admission.Departures;
 import com.winemall.order.orders.OrderBatches;
@@ -36,6 +37,8 @@ import org.springframework.stereotype.Component;
 /// It also deletes the addresses and notes in their orders, reductions and refunds. For paid
 /// orders, this happens when the retention period for contracts is over, and for other orders at
 /// once.
+///
+/// As the only listener for events of members, it passes their changes on to [AccountBlocks].
 @Component
 class FormerCustomers extends BatchListener<UserEvent> {
 
@@ -73,6 +76,7 @@ class FormerCustomers extends BatchListener<UserEvent> {
     private final OrderBatches batches;
     private final Departures departures;
     private final FormerContacts contacts;
+    private final AccountBlocks blocks;
     private final RaisedLimits limits;
     private final Leftovers leftovers;
     private final Retention retention;
@@ -83,6 +87,7 @@ class FormerCustomers extends BatchListener<UserEvent> {
             OrderBatches batches,
             Departures departures,
             FormerContacts contacts,
+            AccountBlocks blocks,
             RaisedLimits limits,
             Leftovers leftovers,
             Retention retention,
@@ -92,6 +97,7 @@ class FormerCustomers extends BatchListener<UserEvent> {
         this.batches = batches;
         this.departures = departures;
         this.contacts = contacts;
+        this.blocks = blocks;
         this.limits = limits;
         this.leftovers = leftovers;
         this.retention = retention;
@@ -100,12 +106,16 @@ class FormerCustomers extends BatchListener<UserEvent> {
 
     @Override
     public boolean listensFor(Class<? extends Message> type) {
-        return type == CustomerLeft.class;
+        return type == CustomerLeft.class || type == CustomerChanged.class;
     }
 
     @Override
     protected void handle(List<UserEvent> events) {
+        blocks.record(only(CustomerChanged.class, events));
         var left = only(CustomerLeft.class, events);
+        if (left.isEmpty()) {
+            return;
+        }
         add(left);
         var customers = left.stream().map(customer -> customer.customerId().value()).toList();
         cancel(

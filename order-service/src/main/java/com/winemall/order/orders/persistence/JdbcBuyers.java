@@ -53,6 +53,18 @@ class JdbcBuyers implements Buyers {
     }
 
     @Override
+    public boolean wasBlockedSince(CustomerId customer, Instant time) {
+        return jdbc.sql(
+                        """
+                        select exists (select from account_block
+                                       where customer_id = ? and (ended_at is null or ended_at >= ?))
+                        """)
+                .params(customer.value(), utc(time))
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
     public List<Buyer> bySpending(Instant since, int max) {
         return spending("placed_at >= :since", "order by spent desc, customer_id limit :max")
                 .param("since", utc(since))

@@ -1,6 +1,5 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.order.sales.core.BallotRecords.FollowedLot;
 import com.winemall.order.sales.core.LotOutcome.Stage;
 import com.winemall.order.sales.core.Outcome.By;
@@ -133,7 +132,7 @@ final class BallotOutcomes {
         int held = before.held() - removed;
         var stage = before.stage();
         if (order.status().isEnded() && held > 0) {
-            write(at, lot, endOf(lot, Objects.requireNonNull(order.reason()), held));
+            write(at, lot, endOf(lot, order, held));
             held = 0;
         } else if (order.status().isPaid() && stage == Stage.ORDERED) {
             write(at, lot, Event.PAID.of(held));
@@ -149,11 +148,15 @@ final class BallotOutcomes {
                         stage, held, order.writtenOff(), order.shopsFault(), order.givenUp()));
     }
 
-    /// The orders of a deleted account end as if their customer had cancelled them. The file tells
-    /// the two apart, because an administrator can delete an account, too.
-    private Outcome endOf(BallotLot lot, CancelReason reason, int units) {
+    /// The orders of a deleted or blocked account end as if their customer had cancelled them or
+    /// let them lapse. The file tells these apart, because staff can delete and block accounts.
+    private Outcome endOf(BallotLot lot, WonOrder order, int units) {
+        var reason = Objects.requireNonNull(order.reason());
         return switch (reason) {
-            case PAYMENT_TIMEOUT -> Event.LAPSED.of(units);
+            case PAYMENT_TIMEOUT ->
+                    records.wasBlockedSince(lot.customerId(), order.placedAt())
+                            ? By.SHOP.cancelled(units, "ACCOUNT_BLOCKED")
+                            : Event.LAPSED.of(units);
             case OPERATOR -> By.STAFF.cancelled(units, null);
             case CUSTOMER_REQUEST ->
                     records.whoLeft(List.of(lot.customerId())).isEmpty()

@@ -37,6 +37,9 @@ public interface BallotRecords {
     /// Returns those of the customers who have deleted their accounts.
     Set<CustomerId> whoLeft(Collection<CustomerId> among);
 
+    /// Returns whether the customer's account has been blocked at any moment since this time.
+    boolean wasBlockedSince(CustomerId customer, Instant time);
+
     void withdraw(Set<CustomerId> customers);
 
     void append(BallotFile.Kind file, List<String> lines);

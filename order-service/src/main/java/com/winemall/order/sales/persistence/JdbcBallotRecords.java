@@ -129,6 +129,11 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     }
 
     @Override
+    public boolean wasBlockedSince(CustomerId customer, Instant time) {
+        return buyers.wasBlockedSince(customer, time);
+    }
+
+    @Override
     public void withdraw(Set<CustomerId> customers) {
         for (var customer : customers) {
             sql("update ballot_entry set withdrawn = true where offer_id = :offer and customer_id = :customer")

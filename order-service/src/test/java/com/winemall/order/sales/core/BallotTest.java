@@ -14,8 +14,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WayToPay;
-import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.core.ClosedDays;
@@ -203,6 +203,19 @@ class BallotTest {
                         "CLOSED 0 ENDED",
                         "CANCELLED #5 1 STAFF",
                         "SHELVED 1");
+    }
+
+    @Test
+    void the_order_of_a_blocked_winner_does_not_count_as_lapsed() {
+        open(1);
+        IntStream.range(0, 2).forEach(i -> enter(i, false, 1));
+        runTo(Step.SERVING);
+
+        tables.blocked.add(people.getFirst());
+        lapse(0);
+        lapse(1);
+
+        assertThat(newOutcomes()).contains("CANCELLED #1 1 SHOP ACCOUNT_BLOCKED", "LAPSED #2 1");
     }
 
     @Test

@@ -25,6 +25,7 @@ final class StoredBallot implements BallotRecords {
     final NavigableMap<String, BallotLot> lots = new TreeMap<>();
     boolean hasUntoldWinners;
     final Set<CustomerId> former = new HashSet<>();
+    final Set<CustomerId> blocked = new HashSet<>();
     final List<String> list = new ArrayList<>();
     final List<String> result = new ArrayList<>();
     final List<String> outcomes = new ArrayList<>();
@@ -72,6 +73,11 @@ final class StoredBallot implements BallotRecords {
     @Override
     public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
         return among.stream().filter(former::contains).collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean wasBlockedSince(CustomerId customer, Instant time) {
+        return blocked.contains(customer);
     }
 
     @Override

@@ -118,6 +118,44 @@ class SalesIT extends Journey {
     }
 
     @Test
+    void a_ballot_publishes_that_its_winner_was_blocked_and_passes_the_bottle_on() {
+        var drawAt = shop.now().plus(Duration.ofMinutes(10));
+        var terms =
+                Map.of(
+                        "entriesUntil",
+                        drawAt.minusSeconds(300),
+                        "drawAt",
+                        drawAt,
+                        "usesBeacon",
+                        false);
+        var ballot =
+                merchant.openSale(
+                        merchant.addWine(1),
+                        1,
+                        Map.of("kind", "BALLOT", "ballot", terms, "paymentWindow", "PT5M"));
+        var entrants = shop.newShoppers(2);
+        entrants.forEach(it -> it.enter(ballot));
+        shop.advanceClockTo(drawAt);
+        awaitDraw(ballot);
+        var byOutcome =
+                entrants.stream()
+                        .collect(Collectors.toMap(it -> outcomeOf(it.entryIn(ballot)), it -> it));
+        var winner = byOutcome.get("ADMITTED");
+        var deadline = awaitAdmission(winner, ballot).awaitStatus("NOTPAYED").paymentDueAt();
+        var winnerId = winner.login().get("/api/users/me").body().get("id").asString();
+
+        merchant.login()
+                .put("/api/users/" + winnerId + "/block", Map.of("reason", "A friend is next"))
+                .expect(204);
+        shop.advanceClockTo(deadline.plusSeconds(30));
+
+        awaitAdmission(byOutcome.get("WAITING"), ballot).pay();
+        assertThat(merchant.read(ballot.path() + "/outcomes").asString())
+                .contains("ACCOUNT_BLOCKED", "PASSED_ON")
+                .doesNotContain("LAPSED");
+    }
+
+    @Test
     void an_allocation_sells_only_to_its_list_and_shares_that_are_not_taken_go_to_the_shelf() {
         var wine = merchant.addWine(2);
         var allocation = merchant.openSale(wine, 2, Map.of("kind", "ALLOCATION"));

@@ -1,0 +1,55 @@
+package com.winemall.order.orders.leaving;
+
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.user.UserEvent.CustomerChanged;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Records the last block of each account. A blocked customer cannot pay, so a ballot has to tell
+/// such a winner from one who let the order lapse (ADR 96).
+@Component
+class AccountBlocks {
+
+    private final JdbcClient jdbc;
+
+    AccountBlocks(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    void record(List<CustomerChanged> changes) {
+        var byBlock =
+                changes.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> Boolean.TRUE.equals(it.membership().blocked())));
+        byBlock.getOrDefault(true, List.of()).forEach(this::begin);
+        end(byBlock.getOrDefault(false, List.of()));
+    }
+
+    private void begin(CustomerChanged change) {
+        jdbc.sql(
+                        """
+                        insert into account_block (customer_id, version) values (?, ?)
+                        on conflict (customer_id) do update set version = excluded.version, ended_at = null
+                        where account_block.version < excluded.version
+                        """)
+                .params(change.customerId().value(), change.version())
+                .update();
+    }
+
+    private void end(List<CustomerChanged> changes) {
+        jdbc.sql(
+                        """
+                        update account_block set version = changed.version, ended_at = changed.at
+                        from unnest(:ids::uuid[], :versions::bigint[], :ats::timestamptz[]) as changed (id, version, at)
+                        where customer_id = changed.id and ended_at is null and account_block.version < changed.version
+                        """)
+                .param("ids", texts(changes, CustomerChanged::customerId))
+                .param("versions", texts(changes, CustomerChanged::version))
+                .param("ats", texts(changes, CustomerChanged::at))
+                .update();
+    }
+}
