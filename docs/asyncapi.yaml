@@ -343,6 +343,8 @@ channels:
         $ref: "#/components/messages/StaffInvited"
       PasskeyAdded:
         $ref: "#/components/messages/PasskeyAdded"
+      SecurityChangeMade:
+        $ref: "#/components/messages/SecurityChangeMade"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -481,7 +483,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.settings"
-    summary: Stores the newest version in its own database.
+    summary: "Stores the newest version in its own database, and tells the administrators of a new bank account."
     tags:
       - name: notification-service
   order-orchestrator.send.order.outcomes:
@@ -3600,6 +3602,10 @@ components:
           document:
             type: string
             description: "the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a consumer also stores the fields that only newer versions know."
+          newBankAccount:
+            allOf:
+              - $ref: "#/components/schemas/NewBankAccount"
+            description: present only in the first message about the change that has saved it
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3613,6 +3619,17 @@ components:
             shop: shop
             version: 7
             document: "{\"version\":7,\"vat\":{\"percent\":10}}"
+        - name: bankAccount
+          payload:
+            shop: shop
+            version: 8
+            document: "{\"version\":8}"
+            newBankAccount:
+              bank: Bank
+              number: "123"
+              holder: Cave
+              savedBy: Kim
+              at: "2026-01-02T03:04:05.006007Z"
     OrderCompleted:
       name: OrderCompleted
       description: "Stock is reserved and the coupon redeemed: the customer can pay."
@@ -6800,6 +6817,86 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             version: 3
             at: "2026-01-02T03:04:05.006007Z"
+    SecurityChangeMade:
+      name: SecurityChangeMade
+      description: "All administrators are to be told of a change. The mail links to the console, and needs no token."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: SecurityChangeMade
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - customerId
+          - version
+          - name
+          - change
+          - subjects
+          - roles
+          - at
+        properties:
+          customerId:
+            allOf:
+              - $ref: "#/components/schemas/CustomerId"
+            description: "the administrator who has made the change, or whose account has caused it"
+          version:
+            type: integer
+            format: int64
+          name:
+            type: string
+            description: of that administrator
+          change:
+            $ref: "#/components/schemas/SecurityChange"
+          subjects:
+            type: array
+            items:
+              type: string
+            description: "the names of the keys, or the address of the member, that the change is about"
+          roles:
+            type: array
+            items:
+              type: string
+            description: those that the key or the member gets
+          formerAdministrator:
+            allOf:
+              - $ref: "#/components/schemas/CustomerId"
+            description: "the member whom the change is about, if that member was an administrator before it. That member is told as well."
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 3
+            name: Kim
+            change: KEY_CREATED
+            subjects:
+              - Till 1
+            roles:
+              - CELLAR
+            at: "2026-01-02T03:04:05.006007Z"
+        - name: roleRemoved
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 3
+            name: Kim
+            change: ROLE_REMOVED
+            subjects:
+              - sommelier@example.com
+            roles: []
+            formerAdministrator: "0199a0b0-0000-7000-8000-000000000099"
+            at: "2026-01-02T03:04:05.006007Z"
     DeadLetter:
       name: DeadLetter
       description: A record that could not be handled.
@@ -7044,6 +7141,28 @@ components:
           type: boolean
           description: true if staff have blocked the account; else absent
       description: "What decides which mails a member gets, and whether the member can log in."
+    NewBankAccount:
+      type: object
+      required:
+        - bank
+        - number
+        - holder
+        - savedBy
+        - at
+      properties:
+        bank:
+          type: string
+        number:
+          type: string
+        holder:
+          type: string
+        savedBy:
+          type: string
+          description: the name of the administrator
+        at:
+          type: string
+          format: date-time
+      description: The account to which customers transfer from now on.
     OfferedShare:
       type: object
       required:
@@ -7235,6 +7354,21 @@ components:
       type: string
       format: uuid
       description: "Identifies a sale, which is a release, an allocation or a ballot."
+    SecurityChange:
+      type: string
+      enum:
+        - KEY_CREATED
+        - KEYS_REVOKED
+        - KEYS_KEPT
+        - STAFF_INVITED
+        - ROLE_CHANGED
+        - ROLE_REMOVED
+        - SECOND_FACTOR_RESET
+        - WEBHOOK_ADDED
+        - WEBHOOK_CHANGED
+        - WEBHOOK_SECRET_REPLACED
+        - BANK_ACCOUNT_CHANGED
+      description: A change of who can reach the shop or gets its money. All administrators are told of each.
     Shortage:
       type: object
       required:

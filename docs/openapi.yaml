@@ -8782,6 +8782,30 @@ paths:
       summary: List the member's logins
       tags:
       - Member
+  /api/users/me/logins/{id}:
+    delete:
+      operationId: memberEndLogin
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EndLogin"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: End one of the member's logins
+      tags:
+      - Member
   /api/users/me/passkeys:
     get:
       operationId: passkeyList
@@ -10151,6 +10175,9 @@ components:
           format: date-time
         createdBy:
           type: string
+        expiresAt:
+          type: string
+          format: date-time
         id:
           type: string
           format: uuid
@@ -10172,6 +10199,7 @@ components:
             - CUSTOMER
             - CELLAR
             - SUPPORT
+            - ACCOUNTING
             - ADMIN
       required:
       - createdAt
@@ -11267,6 +11295,9 @@ components:
     CreatedApiKey:
       type: object
       properties:
+        expiresAt:
+          type: string
+          format: date-time
         id:
           type: string
           format: uuid
@@ -11283,6 +11314,7 @@ components:
             - CUSTOMER
             - CELLAR
             - SUPPORT
+            - ACCOUNTING
             - ADMIN
       required:
       - id
@@ -11968,6 +12000,14 @@ components:
       required:
       - basedOn
       - value
+    EndLogin:
+      type: object
+      properties:
+        password:
+          type: string
+          format: password
+          maxLength: 128
+          minLength: 1
     Enrolment:
       type: object
       properties:
@@ -12997,6 +13037,7 @@ components:
           - CUSTOMER
           - CELLAR
           - SUPPORT
+          - ACCOUNTING
           - ADMIN
       required:
       - email
@@ -13514,16 +13555,31 @@ components:
     Login:
       type: object
       properties:
+        active:
+          type: boolean
         at:
           type: string
           format: date-time
+        current:
+          type: boolean
         endedAt:
           type: string
           format: date-time
+        id:
+          type: string
+          format: uuid
         provider:
           type: string
+        renewedAt:
+          type: string
+          format: date-time
+        userAgent:
+          type: string
       required:
+      - active
       - at
+      - current
+      - id
     LoginProvider:
       type: object
       properties:
@@ -13980,6 +14036,9 @@ components:
     NewApiKey:
       type: object
       properties:
+        expiresAt:
+          type: string
+          format: date-time
         name:
           type: string
           maxLength: 100
@@ -13992,6 +14051,7 @@ components:
             - CUSTOMER
             - CELLAR
             - SUPPORT
+            - ACCOUNTING
             - ADMIN
       required:
       - name
@@ -16707,6 +16767,7 @@ components:
           - CUSTOMER
           - CELLAR
           - SUPPORT
+          - ACCOUNTING
           - ADMIN
         unclaimed:
           type: boolean
@@ -17390,6 +17451,7 @@ components:
           - CUSTOMER
           - CELLAR
           - SUPPORT
+          - ACCOUNTING
           - ADMIN
         id:
           type: string
@@ -17403,6 +17465,7 @@ components:
           - CUSTOMER
           - CELLAR
           - SUPPORT
+          - ACCOUNTING
           - ADMIN
       required:
       - at
@@ -18287,6 +18350,7 @@ components:
           - CUSTOMER
           - CELLAR
           - SUPPORT
+          - ACCOUNTING
           - ADMIN
         secondFactor:
           type: boolean

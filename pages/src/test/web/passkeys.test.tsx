@@ -7,7 +7,7 @@ import { PasskeyButton } from "../../main/web/storefront/account/Passkeys";
 const askForPasskey = vi.hoisted(() =>
   vi.fn<(options?: CredentialRequestOptions) => Promise<never>>(),
 );
-vi.mock("../../main/web/storefront/account/webAuthn", () => ({
+vi.mock("../../main/web/common/webAuthn", () => ({
   askForPasskey,
   canUsePasskeys: () => true,
 }));

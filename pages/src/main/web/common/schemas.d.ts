@@ -799,6 +799,9 @@ export interface paths {
     "/api/users/me/logins": {
         get: operations["memberLogins"];
     };
+    "/api/users/me/logins/{id}": {
+        delete: operations["memberEndLogin"];
+    };
     "/api/users/me/passkeys": {
         get: operations["passkeyList"];
         post: operations["passkeyAdd"];
@@ -1083,12 +1086,13 @@ export interface components {
         ApiKey: {
             createdAt: string;
             createdBy: string;
+            expiresAt?: string;
             id: string;
             lastUsedAt?: string;
             name: string;
             revokedAt?: string;
             revokedBy?: string;
-            roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN")[];
+            roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
         };
         Attempt: {
             at: string;
@@ -1403,10 +1407,11 @@ export interface components {
             validUntil: string;
         };
         CreatedApiKey: {
+            expiresAt?: string;
             id: string;
             key: string;
             name: string;
-            roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN")[];
+            roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
         };
         Credentials: {
             code?: string;
@@ -1614,6 +1619,9 @@ export interface components {
         EditWaysToPayForm: {
             basedOn: number;
             value: components["schemas"]["WaysToPayForm"];
+        };
+        EndLogin: {
+            password?: string;
         };
         Enrolment: {
             qrCode: string;
@@ -1908,7 +1916,7 @@ export interface components {
         };
         Invitation: {
             email: string;
-            role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+            role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
         };
         IssueCoupons: {
             quantity: number;
@@ -2045,9 +2053,14 @@ export interface components {
             staff?: string;
         };
         Login: {
+            active: boolean;
             at: string;
+            current: boolean;
             endedAt?: string;
+            id: string;
             provider?: string;
+            renewedAt?: string;
+            userAgent?: string;
         };
         LoginProvider: {
             id: string;
@@ -2189,8 +2202,9 @@ export interface components {
             language: "KO" | "EN";
         };
         NewApiKey: {
+            expiresAt?: string;
             name: string;
-            roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN")[];
+            roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
         };
         NewCallOff: {
             message: string;
@@ -2941,7 +2955,7 @@ export interface components {
             locale: "ko" | "en" | "fr";
             name: string;
             passwordless?: boolean;
-            role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+            role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
             unclaimed?: boolean;
         };
         ProviderCode: {
@@ -3141,10 +3155,10 @@ export interface components {
             changedBy: string;
             changedByEmail?: string;
             email?: string;
-            from: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+            from: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
             id: string;
             memberId: string;
-            to: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+            to: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
         };
         Round: {
             chainHash: string;
@@ -3401,7 +3415,7 @@ export interface components {
             email: string;
             id: string;
             name: string;
-            role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+            role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
             secondFactor?: boolean;
             status: "INVITED" | "ACTIVE";
         };
@@ -8727,6 +8741,23 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Login"][];
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    memberEndLogin: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EndLogin"];
+            };
+        };
+        responses: {
+            204: {
             };
             default: components["responses"]["Problem"];
         };

@@ -125,13 +125,20 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
   }
 }
 
+/** Asks the member to log in again, and tells whether they have. Only the console has this. */
+export const stepUp: { ask?: () => Promise<boolean> } = {};
+
+/** Whether the request needs a recent login (RFC 9470), which a refresh does not give. */
+const needsStepUp = (response: Response) =>
+  response.headers.get("WWW-Authenticate")?.includes("insufficient_user_authentication");
+
 /**
  * Whether a request may succeed with a new access token. That is so if the current token has
  * expired, or was issued before the member confirmed the address or passed the age check, perhaps
  * on another device.
  */
 async function isOutdated(response: Response) {
-  if (response.status !== 403) return response.status === 401;
+  if (response.status !== 403) return response.status === 401 && !needsStepUp(response);
   const { code } = await response
     .clone()
     .json()
@@ -184,6 +191,7 @@ async function callForFile(method: string, path: string, options: Call): Promise
     }
     response = await send(method, path, init);
   }
+  if (needsStepUp(response) && (await stepUp.ask?.())) response = await send(method, path, init);
   const body = await response.blob();
   if (response.ok) {
     away.set(false);

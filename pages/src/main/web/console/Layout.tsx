@@ -16,6 +16,7 @@ import { DatabaseNotices } from "./Databases";
 import { Menu, Tabs } from "./Menu";
 import paths from "./paths.json";
 import { may, staff, type Area } from "./staff";
+import { StepUp } from "./StepUp";
 import { text } from "./text";
 
 /** The console. Shows each member of staff the parts that their role allows. */
@@ -54,6 +55,7 @@ export function Layout({
       {isStaff && may("system") && <DatabaseNotices />}
       {isStaff && <Tabs current={area} />}
       {isStaff && children}
+      {isStaff && <StepUp of={data} needsCode={factor?.on ?? false} />}
       {isSettingUp.current && <SetUpSecondFactor />}
       {isReady && !isStaff && (
         <Page title={text.notStaff} class="message">
@@ -104,7 +106,7 @@ function Closed() {
 function Find() {
   const [path, hint] = may("customers")
     ? [paths.customers, text.customers.hint]
-    : [paths.packing, text.findOrder];
+    : [may("packing") ? paths.packing : paths.orders, text.findOrder];
   return (
     <form
       role="search"

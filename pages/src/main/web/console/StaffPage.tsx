@@ -12,7 +12,7 @@ import { text } from "./text";
 import { Board } from "./Board";
 
 const PATH = "/api/staff";
-const ROLES = ["CELLAR", "SUPPORT", "ADMIN"] as const;
+const ROLES = ["CELLAR", "SUPPORT", "ACCOUNTING", "ADMIN"] as const;
 
 /** Lists the staff with their roles, and the history of role changes. */
 export function StaffPage() {

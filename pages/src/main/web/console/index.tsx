@@ -3,8 +3,9 @@ import "../common/tokens.css";
 import "../common/components.css";
 import "./console.css";
 import { render, type ComponentType } from "preact";
+import { useEffect } from "preact/hooks";
 import { messages } from "../messages";
-import { Router, url } from "../common/router";
+import { go, Router, url } from "../common/router";
 import { AllocationPage } from "./allocation/AllocationPage";
 import { AllocationsPage } from "./allocation/AllocationsPage";
 import { NewAllocationPage } from "./allocation/NewAllocationPage";
@@ -114,7 +115,12 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   staff: ["staff", StaffPage],
 };
 
-const NotFoundPage = () => <Board title={text.notFound} />;
+function NotFoundPage() {
+  // Accounting has no tasks of the day, so its first page is the sales report.
+  const isFirstPage = url.use().pathname === paths.overview;
+  useEffect(() => void (isFirstPage && go(paths.sales, "replace")), [isFirstPage]);
+  return isFirstPage ? null : <Board title={text.notFound} />;
+}
 
 const AllowedPages = () => (
   <Router

@@ -11,7 +11,7 @@ const MENU = {
     overview: ["CELLAR", "SUPPORT"],
   },
   orders: {
-    orders: ["CELLAR", "SUPPORT"],
+    orders: ["CELLAR", "SUPPORT", "ACCOUNTING"],
     packing: ["CELLAR", "SUPPORT"],
     deliveries: ["CELLAR"],
     pickup: ["CELLAR"],
@@ -38,8 +38,8 @@ const MENU = {
     mails: ["SUPPORT"],
   },
   finances: {
-    sales: ["SUPPORT"],
-    payments: ["SUPPORT"],
+    sales: ["SUPPORT", "ACCOUNTING"],
+    payments: ["SUPPORT", "ACCOUNTING"],
     transfers: ["SUPPORT"],
   },
   settings: {
@@ -87,3 +87,6 @@ export const may = (area: Area) => has(...NEEDS[area]);
 
 /** Only administrators may handle their own orders. The API leaves the customer out of these. */
 export const isBarredFrom = (order: Order) => !has("ADMIN") && !order.customerId;
+
+/** Whether the member sees orders and payments without the buttons that change them. */
+export const onlyReads = () => staff.get()?.role === "ACCOUNTING";

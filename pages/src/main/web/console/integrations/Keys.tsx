@@ -1,17 +1,20 @@
 import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
+import { now } from "../../common/clock";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field, type Fields } from "../../common/Field";
 import { date, time } from "../../common/format";
 import { call } from "../../common/session";
+import { forgetAnswers } from "../../common/useLoaded";
 import { Action } from "../Action";
 import { CopyField } from "../CopyField";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { staff } from "../staff";
 import { text } from "../text";
+import { instantOf, thisMinute } from "../typedTime";
 
-const ROLES = ["CELLAR", "SUPPORT"] as const;
+const ROLES = ["CELLAR", "SUPPORT", "ACCOUNTING"] as const;
 
 const when = (at: string) => `${date(at)}, ${time(at)}`;
 
@@ -27,6 +30,10 @@ export function Keys() {
         { title: text.role, cell: ({ roles }) => roles.map((role) => text.roles[role]).join(", ") },
         { title: words.created, cell: (key) => `${date(key.createdAt)} · ${key.createdBy}` },
         {
+          title: words.validUntil,
+          cell: (key) => (key.expiresAt ? when(key.expiresAt) : words.noEnd),
+        },
+        {
           title: words.lastUsed,
           cell: (key) => (key.lastUsedAt ? when(key.lastUsedAt) : words.unused),
         },
@@ -35,6 +42,8 @@ export function Keys() {
           cell: (key, update) =>
             key.revokedBy ? (
               words.revokedBy({ name: key.revokedBy })
+            ) : key.expiresAt && Date.parse(key.expiresAt) <= now() ? (
+              words.expired
             ) : (
               <ConfirmButton
                 label={words.revoke}
@@ -64,9 +73,13 @@ export const CreateKey = ({ onCreated }: { onCreated: (key: Api["CreatedApiKey"]
     button={text.apiKeys.createNow}
     done={text.apiKeys.done}
     isCumulative
-    action={async ({ name, role }: Fields<"name" | "role">) => {
-      const roles = ROLES.filter((each) => role === each || role === "BOTH");
-      onCreated(await call("POST", "/api/keys", { body: { name, roles } }));
+    action={async ({ name, role, until }: Fields<"name" | "role" | "until">) => {
+      const roles = ROLES.filter((each) => role.split(" ").includes(each));
+      const body = { name, roles, ...(until && { expiresAt: instantOf(until) }) };
+      const created = await call("POST", "/api/keys", { body });
+      // The list would otherwise begin with its former rows, and keep the new key waiting.
+      forgetAnswers();
+      onCreated(created);
     }}
   >
     <Field name="name" label={text.name} hint={text.apiKeys.nameHint} maxLength={100} required />
@@ -81,10 +94,17 @@ export const CreateKey = ({ onCreated }: { onCreated: (key: Api["CreatedApiKey"]
         </label>
       ))}
       <label class="option">
-        <input type="radio" name="role" value="BOTH" required />
+        <input type="radio" name="role" value="CELLAR SUPPORT" required />
         <strong>{text.apiKeys.both}</strong>
       </label>
     </fieldset>
+    <Field
+      name="until"
+      type="datetime-local"
+      label={text.apiKeys.validUntil}
+      hint={text.apiKeys.validUntilHint}
+      min={thisMinute()}
+    />
   </Action>
 );
 

@@ -11,6 +11,7 @@ import { Section } from "../Section";
 import { text } from "../text";
 import { winesOf } from "./OrdersPage";
 import { Destination } from "./Destination";
+import { onlyReads } from "../staff";
 
 const when = (at: string) => `${day(at)}, ${time(at)}`;
 
@@ -46,7 +47,7 @@ export function Disputes({ order }: { order: Order }) {
         {dispute.status === "OPEN" && <Fact name={text.evidenceBy}>{deadlineOf(dispute)}</Fact>}
         <Evidence order={order} />
       </dl>
-      {dispute.status === "OPEN" && (
+      {dispute.status === "OPEN" && !onlyReads() && (
         <div class="row">
           {(["CLOSED", "LOST"] as const).map((status) => (
             <ConfirmButton

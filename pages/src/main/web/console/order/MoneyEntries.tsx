@@ -6,6 +6,7 @@ import { Action } from "../Action";
 import { Head, Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
+import { onlyReads } from "../staff";
 
 const words = text.direct;
 
@@ -50,7 +51,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
                   <td>
                     {withdrawnBy ? (
                       words.withdrawnBy({ name: withdrawnBy })
-                    ) : (
+                    ) : onlyReads() ? null : (
                       <Action
                         title={words.correct}
                         button={words.withdraw}

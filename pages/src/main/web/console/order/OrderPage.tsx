@@ -10,7 +10,7 @@ import { Fact } from "../Fact";
 import { Runbook } from "../Runbook";
 import { Since } from "../Since";
 import { Section } from "../Section";
-import { isBarredFrom, may } from "../staff";
+import { isBarredFrom, may, onlyReads } from "../staff";
 import { text } from "../text";
 import { Bill } from "./Bill";
 import { Destination } from "./Destination";
@@ -91,10 +91,10 @@ export function OrderPage({ id }: { id: string }) {
         </>
       }
     >
-      {order.data.hold && <ShortNotice orderId={id} />}
+      {order.data.hold && may("counter") && <ShortNotice orderId={id} />}
       {isBarredFrom(order.data) ? (
         <p class="notice">{text.problems.OWN_ORDER}</p>
-      ) : (
+      ) : onlyReads() ? null : (
         <OrderActions order={order.data} withdrawals={withdrawals} reload={reload} />
       )}
       {hasEnded(order.data) && (!it || it.state === "ORDER_CANCELED") && (

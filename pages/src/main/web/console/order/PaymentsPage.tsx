@@ -3,9 +3,10 @@ import { money } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import paths from "../paths.json";
-import { Rows } from "../Rows";
+import type { OpenRefund } from "../api";
+import { Rows, type Column } from "../Rows";
 import { Since } from "../Since";
-import { may } from "../staff";
+import { may, onlyReads } from "../staff";
 import { text } from "../text";
 import { Accounts } from "./Accounts";
 import { deadlineOf } from "./Disputes";
@@ -13,6 +14,8 @@ import { DirectPaymentRows } from "./DirectPaymentRows";
 import { column } from "./moneyColumns";
 import { OrderLink } from "./OrdersPage";
 import { RefundActions, RefundBadge } from "./Refunds";
+
+const unlessReadOnly = <Row,>(actions: Column<Row>) => (onlyReads() ? [] : [actions]);
 
 /** Disputed payments, refunds that customers still wait for, and files for the accounts. */
 export const PaymentsPage = () => (
@@ -43,12 +46,12 @@ export const PaymentsPage = () => (
           cell: ({ requestedAt }) => <Since at={requestedAt} />,
           isAmount: true,
         },
-        {
+        ...unlessReadOnly<OpenRefund>({
           title: text.action,
           cell: (refund, update) => (
             <RefundActions refund={refund} orderId={refund.orderId} done={update} />
           ),
-        },
+        }),
       ]}
       none={text.noOpenRefunds}
       isPaged
@@ -56,12 +59,24 @@ export const PaymentsPage = () => (
     <DirectPaymentRows
       title={text.direct.surplusList}
       filter={{ state: "SURPLUS" }}
-      columns={[column.order, column.customer, column.state, column.surplus, column.giveBack]}
+      columns={[
+        column.order,
+        column.customer,
+        column.state,
+        column.surplus,
+        ...unlessReadOnly(column.giveBack),
+      ]}
     />
     <DirectPaymentRows
       title={text.direct.missingList}
       filter={{ state: "MISSING" }}
-      columns={[column.order, column.customer, column.state, column.missing, column.record]}
+      columns={[
+        column.order,
+        column.customer,
+        column.state,
+        column.missing,
+        ...unlessReadOnly(column.record),
+      ]}
     />
     <Accounts />
   </Board>

@@ -10,7 +10,7 @@ import { Action } from "../Action";
 import type { OpenRefund } from "../api";
 import { Section } from "../Section";
 import { Since } from "../Since";
-import { may } from "../staff";
+import { may, onlyReads } from "../staff";
 import { text } from "../text";
 import { winesOf } from "./OrdersPage";
 
@@ -28,7 +28,7 @@ export function Refunds({ orderId, refunds, reload }: Props) {
               <td class="amount">{money(refund.amount)}</td>
               <td>
                 <RefundBadge state={refund.state} />
-                {may("payments") && (
+                {may("payments") && !onlyReads() && (
                   <RefundActions refund={refund} orderId={orderId} done={reload} />
                 )}
               </td>

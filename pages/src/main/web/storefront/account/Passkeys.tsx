@@ -13,16 +13,15 @@ import { Code } from "../../common/SecondFactor";
 import { call, isRefusal } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import { addPasskey, askForPasskey, canUsePasskeys } from "../../common/webAuthn";
+import { deviceOf } from "./userAgent";
 import { useTurn } from "./useTurn";
-import { addPasskey, askForPasskey, canUsePasskeys } from "./webAuthn";
 
 /** The storage key that says whether this browser has `used` a passkey, or has `declined` the offer. */
 const HISTORY = "passkey";
 
 /** Half of the time for which a challenge is valid. */
 const RENEW_AFTER_MILLIS = 5 * 60_000;
-
-const DEVICES = ["iPhone", "iPad", "Android", "Mac", "Windows", "Linux"];
 
 /** Signs in with a passkey, by a button or by the browser's suggestion in the form. */
 export function PasskeyButton() {
@@ -169,7 +168,7 @@ export function Passkeys({ of: owner }: { of: Member }) {
           <Field
             name="device"
             label={text.device}
-            defaultValue={DEVICES.find((it) => navigator.userAgent.includes(it))}
+            defaultValue={deviceOf(navigator.userAgent)}
             autocomplete="off"
             maxLength={60}
             required

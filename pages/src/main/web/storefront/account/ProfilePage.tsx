@@ -18,6 +18,7 @@ import { AccountPage } from "./AccountPage";
 import { Advertising } from "./Advertising";
 import { CurrentPassword } from "../../common/CurrentPassword";
 import { LogOutButton } from "../../common/LogOutButton";
+import { Logins } from "./Logins";
 import { memberData } from "./memberData";
 import { NewPassword } from "./NewPassword";
 import { Passkeys } from "./Passkeys";
@@ -29,7 +30,7 @@ const ME = "/api/users/me";
 
 export function ProfilePage() {
   const loaded = useLoaded(ME);
-  // A new second factor removes the passkeys, so their list has to be loaded again.
+  // A new second factor ends the passkeys and the other logins, so their lists are loaded again.
   const [factorChanges, setFactorChanges] = useState(0);
   const member = loaded.data;
   if (!member) return <Unloaded loaded={loaded} />;
@@ -111,6 +112,7 @@ export function ProfilePage() {
         <Advertising of={member} reload={loaded.reload} />
         <ProviderLinks hasPassword={hasPassword} />
         {hasPassword && <SecondFactor onConfirmed={() => setFactorChanges(factorChanges + 1)} />}
+        <Logins key={`logins ${factorChanges}`} hasPassword={hasPassword} />
         <Change
           title={text.data}
           button={text.saveData}

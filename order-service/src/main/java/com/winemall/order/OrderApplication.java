@@ -62,7 +62,23 @@ public class OrderApplication {
     AccessRules accessRules() {
         return requests -> {
             requests.requestMatchers(OrderApplication::isForAllOrders)
-                    .hasAnyRole("CELLAR", "SUPPORT");
+                    .hasAnyRole("CELLAR", "SUPPORT", "ACCOUNTING");
+            requests.requestMatchers(
+                            AccessRules.reading(
+                                    "/api/orders/changes",
+                                    "/api/orders/*/actions",
+                                    "/api/orders/*/replacements",
+                                    "/api/direct-payments",
+                                    "/api/withdrawals"))
+                    .hasAnyRole("CELLAR", "SUPPORT", "ACCOUNTING");
+            requests.requestMatchers(
+                            AccessRules.reading(
+                                    "/api/payments/differences",
+                                    "/api/payments/disputes",
+                                    "/api/payments/refunds",
+                                    "/api/payments/statement",
+                                    "/api/reports/**"))
+                    .hasAnyRole("SUPPORT", "ACCOUNTING");
             requests.requestMatchers(
                             "/api/orders/*/readiness",
                             "/api/orders/*/collection",
@@ -76,11 +92,7 @@ public class OrderApplication {
             requests.requestMatchers(
                             HttpMethod.POST, "/api/orders/*/refunds", "/api/orders/*/replacements")
                     .hasRole("SUPPORT");
-            requests.requestMatchers(
-                            "/api/orders/*/replacements",
-                            "/api/orders/*/deadline",
-                            "/api/orders/*/money-entries/**",
-                            "/api/direct-payments")
+            requests.requestMatchers("/api/orders/*/deadline", "/api/orders/*/money-entries/**")
                     .hasAnyRole("CELLAR", "SUPPORT");
             requests.requestMatchers(HttpMethod.PUT, "/api/customers/*/unpaid-limit")
                     .hasRole("ADMIN");
@@ -93,8 +105,7 @@ public class OrderApplication {
                             "/api/events/*/exclusions/*",
                             "/api/orders/*/clearance")
                     .hasRole("SUPPORT");
-            requests.requestMatchers("/api/today", "/api/orders/changes", "/api/orders/*/actions")
-                    .hasAnyRole("CELLAR", "SUPPORT");
+            requests.requestMatchers("/api/today").hasAnyRole("CELLAR", "SUPPORT");
             // Staff and API keys share these calls with the order's customer.
             requests.requestMatchers(
                             AccessRules.reading(
@@ -109,20 +120,12 @@ public class OrderApplication {
                             "/api/orders/*/cancellation",
                             "/api/orders/*/quotes",
                             "/api/orders/*/way-to-pay")
-                    .authenticated();
-            requests.requestMatchers(
-                            "/api/payments/differences",
-                            "/api/payments/disputes/**",
-                            "/api/payments/refunds/**",
-                            "/api/payments/statement",
-                            "/api/reports/**")
+                    .hasAnyRole("CUSTOMER", "CELLAR", "SUPPORT");
+            requests.requestMatchers("/api/payments/disputes/**", "/api/payments/refunds/**")
                     .hasRole("SUPPORT");
             // The provider has no token; it signs its requests.
             requests.requestMatchers("/api/payments/notifications").permitAll();
-            requests.requestMatchers(
-                            "/api/withdrawals",
-                            "/api/withdrawals/*/receipt",
-                            "/api/withdrawals/*/refusal")
+            requests.requestMatchers("/api/withdrawals/*/receipt", "/api/withdrawals/*/refusal")
                     .hasAnyRole("CELLAR", "SUPPORT");
             requests.requestMatchers(
                             "/api/events/*/open",

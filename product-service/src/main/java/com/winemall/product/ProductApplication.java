@@ -31,8 +31,10 @@ public class ProductApplication {
                         .hasRole("CELLAR")
                         .requestMatchers("/api/products/imports/**")
                         .hasRole("ADMIN")
-                        .requestMatchers("/api/products/sku-lookups", "/api/products/shortages")
+                        .requestMatchers("/api/products/shortages")
                         .hasAnyRole("CELLAR", "SUPPORT")
+                        .requestMatchers("/api/products/sku-lookups")
+                        .hasAnyRole("CELLAR", "SUPPORT", "ACCOUNTING")
                         // The factory has no token; it signs its requests.
                         .requestMatchers("/api/factory/deliveries")
                         .permitAll()

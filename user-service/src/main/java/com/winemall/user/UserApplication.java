@@ -45,7 +45,7 @@ public class UserApplication {
                 requests.requestMatchers(PUBLIC)
                         .permitAll()
                         .requestMatchers(AccessRules.reading("/api/users"))
-                        .hasAnyRole("CELLAR", "SUPPORT")
+                        .hasAnyRole("CELLAR", "SUPPORT", "ACCOUNTING")
                         .requestMatchers("/api/staff/acceptances")
                         .hasRole("CUSTOMER")
                         .requestMatchers("/api/users/me/**", "/api/users/me")
@@ -54,11 +54,10 @@ public class UserApplication {
                         .hasRole("ADMIN")
                         .requestMatchers(HttpMethod.DELETE, "/api/users/*")
                         .hasRole("ADMIN")
+                        .requestMatchers("/api/users/lookups")
+                        .hasAnyRole("SUPPORT", "ACCOUNTING")
                         .requestMatchers(
-                                "/api/users/search",
-                                "/api/users/lookups",
-                                "/api/users/directory/**",
-                                "/api/users/*/*")
+                                "/api/users/search", "/api/users/directory/**", "/api/users/*/*")
                         .hasRole("SUPPORT")
                         .requestMatchers(AccessRules.reading("/api/users/*"))
                         .authenticated()

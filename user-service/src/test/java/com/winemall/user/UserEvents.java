@@ -70,7 +70,8 @@ public final class UserEvents implements AutoCloseable {
                         switch (event) {
                             case EmailConfirmationRequested request -> request.token();
                             case PasswordResetRequested request -> request.token();
-                            case LinkRequest.PasskeyAdded _ -> null;
+                            case LinkRequest.PasskeyAdded _, LinkRequest.SecurityChangeMade _ ->
+                                    null;
                             case StaffInvited request -> request.token();
                             case LinkRequest.AccountClaimRequested request -> request.token();
                         })

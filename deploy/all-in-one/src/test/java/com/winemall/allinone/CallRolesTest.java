@@ -60,13 +60,17 @@ class CallRolesTest {
                     OrderApplication.class,
                     ProductApplication.class,
                     UserApplication.class);
-    private static final List<String> ROLES = List.of("CUSTOMER", "CELLAR", "SUPPORT", "ADMIN");
+    private static final List<String> ROLES =
+            List.of("CUSTOMER", "CELLAR", "SUPPORT", "ACCOUNTING", "ADMIN");
 
     /// Calls that are for other roles with this query.
     private static final List<String> WITH_QUERY = List.of("GET /api/orders?scope=all");
 
     /// Stands for an API key with all the roles that a key can have.
     private static final String KEY = "key";
+
+    /// Stands for an API key with the role ACCOUNTING alone.
+    private static final String READING_KEY = "reading key";
 
     /// The only calls of customers that a key may make. In each of them it acts as staff.
     private static final List<String> SHARED_WITH_KEYS =
@@ -130,6 +134,13 @@ class CallRolesTest {
                                             .as("%s with an API key", target)
                                             .isEqualTo(SHARED_WITH_KEYS.contains(target));
                                 }
+                                if (!roles.equals(CallRoles.ANYONE)
+                                        && isAllowed(target, READING_KEY, access)) {
+                                    assertThat(target)
+                                            .as("a call of a key that only reads")
+                                            .matches("GET .*|POST .*lookups")
+                                            .doesNotContain("notifications");
+                                }
                                 lines.add(target + ": " + roles);
                             });
                 });
@@ -181,8 +192,13 @@ class CallRolesTest {
         if (isAllowed(target, CallRoles.SERVICES, access)) {
             return CallRoles.SERVICES;
         }
-        return String.join(
-                ", ", ROLES.stream().filter(role -> isAllowed(target, role, access)).toList());
+        var roles = new ArrayList<>(ROLES);
+        roles.removeIf(role -> !isAllowed(target, role, access));
+        // ACCOUNTING is listed only where it gives more than the rights of a customer.
+        if (roles.contains("CUSTOMER")) {
+            roles.remove("ACCOUNTING");
+        }
+        return String.join(", ", roles);
     }
 
     private static boolean isAllowed(
@@ -207,9 +223,11 @@ class CallRolesTest {
     }
 
     private static String[] authoritiesOf(String role) {
-        return role.equals(KEY)
-                ? new String[] {"ROLE_CELLAR", "ROLE_SUPPORT"}
-                : new String[] {"ROLE_CUSTOMER", "ROLE_" + role};
+        return switch (role) {
+            case KEY -> new String[] {"ROLE_CELLAR", "ROLE_SUPPORT", "ROLE_ACCOUNTING"};
+            case READING_KEY -> new String[] {"ROLE_ACCOUNTING"};
+            default -> new String[] {"ROLE_CUSTOMER", "ROLE_" + role};
+        };
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1101,6 +1101,13 @@ final class Samples {
         add(
                 Topics.ORDER_SETTINGS,
                 SettingsChanged.of(7, "{\"version\":7,\"vat\":{\"percent\":10}}"));
+        add(
+                Topics.ORDER_SETTINGS,
+                "bankAccount",
+                SettingsChanged.of(8, "{\"version\":8}")
+                        .with(
+                                new SettingsChanged.NewBankAccount(
+                                        "Bank", "123", "Cave", "Kim", AT)));
     }
 
     private void members() {
@@ -1180,6 +1187,29 @@ final class Samples {
                 new PasswordResetRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
         add(topic, new LinkRequest.PasskeyAdded(CUSTOMER, 3, AT));
+        add(
+                topic,
+                new LinkRequest.SecurityChangeMade(
+                        CUSTOMER,
+                        3,
+                        "Kim",
+                        SecurityChange.KEY_CREATED,
+                        List.of("Till 1"),
+                        List.of("CELLAR"),
+                        null,
+                        AT));
+        add(
+                topic,
+                "roleRemoved",
+                new LinkRequest.SecurityChangeMade(
+                        CUSTOMER,
+                        3,
+                        "Kim",
+                        SecurityChange.ROLE_REMOVED,
+                        List.of("sommelier@example.com"),
+                        List.of(),
+                        new CustomerId(id(99)),
+                        AT));
         add(
                 topic,
                 new StaffInvited(CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));

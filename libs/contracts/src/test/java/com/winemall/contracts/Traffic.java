@@ -121,7 +121,10 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             keepsSettings("product-service"),
                             keepsSettings("coupon-service"),
                             keepsSettings("order-orchestrator"),
-                            keepsSettings("notification-service")),
+                            receives(
+                                    "notification-service",
+                                    "Stores the newest version in its own database, and tells the administrators of a new bank account.",
+                                    SettingsChanged.class)),
                     on(
                             Topics.ORDER_OUTCOMES,
                             "Decisions of the saga.",

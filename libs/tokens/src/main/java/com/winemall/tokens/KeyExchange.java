@@ -31,7 +31,7 @@ public final class KeyExchange {
         }
     }
 
-    /// @param accessToken null if the key is unknown or revoked
+    /// @param accessToken null if the key is unknown, revoked or expired
     public record Answer(@Nullable String accessToken) {
 
         @Override

@@ -9,6 +9,8 @@ public enum Role {
     CELLAR,
     /// Orders, refunds and mails.
     SUPPORT,
+    /// Reads orders, payments and reports, and changes nothing.
+    ACCOUNTING,
     /// Includes all other roles.
     ADMIN
 }

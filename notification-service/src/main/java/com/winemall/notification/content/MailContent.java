@@ -1,7 +1,7 @@
 package com.winemall.notification.content;
 
 /// The variables of a mail's template, by name. They are stored as JSON until the mail is sent, so
-/// stored rows must stay readable when a component is renamed or added. Names of people are not
+/// stored rows must stay readable when a component is renamed or added. Names of customers are not
 /// part of the content. `MailRetention` deletes a `deliveryAddress` when its customer leaves.
 public interface MailContent {
 

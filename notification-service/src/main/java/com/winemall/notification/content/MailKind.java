@@ -56,6 +56,7 @@ public enum MailKind {
     CONSENT_WITHDRAWN(AccountMail.ConsentWithdrawn.class),
     CONSENT_RENEWAL(AccountMail.ConsentRenewal.class),
     TEST_MAIL(StaffMail.TestMail.class),
+    SECURITY_NOTICE(StaffMail.SecurityNotice.class),
     DEAD_LETTERS(StaffMail.DeadLetters.class),
     NEW_ORDER(StaffMail.NewOrder.class),
     REFUND_FAILED(StaffMail.RefundFailed.class),
@@ -94,6 +95,7 @@ public enum MailKind {
     /// decision of the merchant, or the law demands them.
     public static final Set<MailKind> ALWAYS_SENT =
             Set.of(
+                    SECURITY_NOTICE,
                     MONEY_RECORDED,
                     ORDER_PAID,
                     ORDER_REFUNDED,

@@ -4,6 +4,8 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.SecurityChange;
+import com.winemall.tokens.Role;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,25 @@ public sealed interface StaffMail extends MailContent {
         /// The dead letters of one consumer.
         public record Waiting(
                 String service, String topic, String consumer, int letters, Instant oldestAt) {}
+    }
+
+    /// Tells an administrator of a change that an intruder would make.
+    ///
+    /// @param subjects what the change is about, such as the name of a key
+    /// @param roles those that the key or the member gets
+    /// @param administrator the name of the account that has made or caused the change
+    record SecurityNotice(
+            SecurityChange change,
+            List<String> subjects,
+            List<Role> roles,
+            String administrator,
+            Instant at)
+            implements StaffMail {
+
+        public SecurityNotice {
+            subjects = List.copyOf(subjects);
+            roles = List.copyOf(roles);
+        }
     }
 
     /// Shows an administrator that mails arrive, and how they look.

@@ -4,27 +4,36 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.StaffMail.SecurityNotice;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.staff.SecurityNotices;
 import com.winemall.settings.Languages;
+import com.winemall.tokens.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Writes the mails with a link that confirms an address, resets a password, claims an account or
-/// accepts an invitation, and the notice of a new passkey.
+/// accepts an invitation, and the notices of a new passkey and for the administrators.
 @Component
 class LinkListener extends MailListener<LinkRequest> {
 
+    private final SecurityNotices notices;
     private final Mails mails;
     private final CustomerCopies customers;
 
-    LinkListener(Mails mails, CustomerCopies customers, MailRetention retention) {
+    LinkListener(
+            SecurityNotices notices,
+            Mails mails,
+            CustomerCopies customers,
+            MailRetention retention) {
         super(Topics.USER_LINKS, "links", retention);
+        this.notices = notices;
         this.mails = mails;
         this.customers = customers;
     }
@@ -32,12 +41,21 @@ class LinkListener extends MailListener<LinkRequest> {
     /// A former customer gets no link, because its mail would store the address again.
     @Override
     protected void handle(List<LinkRequest> requests) {
+        only(LinkRequest.SecurityChangeMade.class, requests).forEach(this::tellAdministrators);
         var former = customers.whoLeft(requests.stream().map(LinkRequest::customerId).toList());
         mails.write(
                 requests.stream()
                         .filter(it -> !former.contains(it.customerId()))
                         .flatMap(this::mails)
                         .toList());
+    }
+
+    private void tellAdministrators(LinkRequest.SecurityChangeMade it) {
+        var roles = it.roles().stream().map(Role::valueOf).toList();
+        notices.add(
+                it.customerId(),
+                new SecurityNotice(it.change(), it.subjects(), roles, it.name(), it.at()),
+                it.formerAdministrator());
     }
 
     private Stream<Mail> mails(LinkRequest request) {
@@ -72,6 +90,7 @@ class LinkListener extends MailListener<LinkRequest> {
                             it.customerId() + "/" + it.at(),
                             new Addressee.Customer(it.customerId()),
                             new AccountMail.PasskeyAdded(it.at()));
+            case LinkRequest.SecurityChangeMade _ -> Stream.empty();
             case LinkRequest.StaffInvited it ->
                     mail(
                             it.customerId() + "/" + it.at(),

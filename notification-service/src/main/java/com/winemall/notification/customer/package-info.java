@@ -1,6 +1,6 @@
 /// Names, addresses, languages, groups and consents of customers, copied from user-service's
 /// events.
-@ApplicationModule(allowedDependencies = {"content", "mail", "reminder", "restock"})
+@ApplicationModule(allowedDependencies = {"content", "mail", "reminder", "restock", "staff"})
 @NullMarked
 package com.winemall.notification.customer;
 

@@ -1,4 +1,4 @@
-/// Mails to the stock manager and the ad manager of a product.
+/// Mails to the stock manager and the ad manager of a product, and to the administrators.
 @ApplicationModule(allowedDependencies = {"content", "mail"})
 @NullMarked
 package com.winemall.notification.staff;

@@ -10,10 +10,12 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.template.MailTexts.MailPreview;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.tokens.Role;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.ZoneId;
@@ -56,7 +58,12 @@ final class MailTemplates {
         this.language = language;
         var formatter = new ValueFormatter(language, zone, currency);
         formatter.requireSentences(
-                Stream.of(CancelReason.class, CouponProblem.class, ReturnReason.class));
+                Stream.of(
+                        CancelReason.class,
+                        CouponProblem.class,
+                        ReturnReason.class,
+                        SecurityChange.class,
+                        Role.class));
         var compiler =
                 Mustache.compiler()
                         .withFormatter(formatter)

@@ -1,6 +1,9 @@
 package com.winemall.notification.webhook;
 
+import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.content.StaffMail.SecurityNotice;
+import com.winemall.notification.staff.SecurityNotices;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
@@ -10,8 +13,11 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
+import com.winemall.starter.web.StepUpRequired;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
+import java.net.URI;
+import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +40,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/webhooks")
 class WebhookEndpointController {
 
+    private final SecurityNotices notices;
+    private final Clock clock;
     private final Endpoints endpoints;
     private final Deliveries deliveries;
     private final WebhookClient client;
@@ -41,11 +49,15 @@ class WebhookEndpointController {
     private final FreshIds ids;
 
     WebhookEndpointController(
+            SecurityNotices notices,
+            Clock clock,
             Endpoints endpoints,
             Deliveries deliveries,
             WebhookClient client,
             TransactionOperations transaction,
             FreshIds ids) {
+        this.notices = notices;
+        this.clock = clock;
         this.endpoints = endpoints;
         this.deliveries = deliveries;
         this.client = client;
@@ -73,14 +85,18 @@ class WebhookEndpointController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     WebhookSecret add(Caller caller, @Valid @RequestBody WebhookForm body) {
+        StepUpRequired.check(clock.instant());
         requireAllowed(body.url());
         var id = ids.next();
         var secret = WebhookSignatures.newSecret();
-        if (!transaction.execute(_ -> endpoints.add(id, body, secret))) {
-            throw new ProblemException(
-                    NotificationProblem.TOO_MANY_WEBHOOKS,
-                    "A shop can have " + Endpoints.MAX + " webhooks; delete one first");
-        }
+        transaction.executeWithoutResult(_ -> {
+            if (!endpoints.add(id, body, secret)) {
+                throw new ProblemException(
+                        NotificationProblem.TOO_MANY_WEBHOOKS,
+                        "A shop can have " + Endpoints.MAX + " webhooks; delete one first");
+            }
+            tellAdministrators(SecurityChange.WEBHOOK_ADDED, id, caller);
+        });
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook added");
         return new WebhookSecret(id, secret);
     }
@@ -89,10 +105,14 @@ class WebhookEndpointController {
     @PutMapping("/{id}")
     WebhookEndpoint change(
             @PathVariable UUID id, Caller caller, @Valid @RequestBody WebhookForm body) {
+        StepUpRequired.check(clock.instant());
         if (!find(id).url().equals(body.url())) {
             requireAllowed(body.url());
         }
-        endpoints.change(id, body);
+        transaction.executeWithoutResult(_ -> {
+            endpoints.change(id, body);
+            tellAdministrators(SecurityChange.WEBHOOK_CHANGED, id, caller);
+        });
         endpoints.resume(id);
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook changed");
         return find(id);
@@ -109,8 +129,12 @@ class WebhookEndpointController {
     @Operation(summary = "Make a new secret; the previous one signs as well for a day")
     @PostMapping("/{id}/secret")
     WebhookSecret replaceSecret(@PathVariable UUID id, Caller caller) {
+        StepUpRequired.check(clock.instant());
         var secret = WebhookSignatures.newSecret();
-        endpoints.replaceSecret(find(id).id(), secret);
+        transaction.executeWithoutResult(_ -> {
+            endpoints.replaceSecret(find(id).id(), secret);
+            tellAdministrators(SecurityChange.WEBHOOK_SECRET_REPLACED, id, caller);
+        });
         endpoints.resume(id);
         SecurityLog.about(caller.id())
                 .addKeyValue("webhookId", id)
@@ -154,6 +178,16 @@ class WebhookEndpointController {
         deliveries.resendMissing(find(id).id());
         endpoints.resume(id);
         return find(id);
+    }
+
+    /// The notice has only the host of the URL, because its path may be a secret.
+    private void tellAdministrators(SecurityChange change, UUID id, Caller by) {
+        var endpoint = find(id);
+        var subjects = List.of(endpoint.name(), URI.create(endpoint.url()).getHost());
+        notices.add(
+                id,
+                new SecurityNotice(change, subjects, List.of(), by.name(), clock.instant()),
+                null);
     }
 
     private WebhookDelivery delivery(UUID endpoint, UUID id) {

@@ -1,5 +1,5 @@
 /// Webhooks: tells the merchant's other programs what has happened in the shop (ADR 90).
-@ApplicationModule(allowedDependencies = "lookup")
+@ApplicationModule(allowedDependencies = {"content", "lookup", "staff"})
 @NullMarked
 package com.winemall.notification.webhook;
 

@@ -2,6 +2,7 @@ package com.winemall.notification.lookup;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.settings.ServiceKeys;
@@ -21,8 +22,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stands in for the lookups of order-service and product-service, and for the services' counts of
-/// dead letters.
+/// Stands in for the lookups of the other services, and for their counts of dead letters.
 public final class LookupServer {
 
     public final Map<SaleId, SaleLookup> sales = new ConcurrentHashMap<>();
@@ -33,6 +33,8 @@ public final class LookupServer {
 
     /// The topics of which order-service has three dead letters each. The other services have none.
     public volatile List<String> deadLetterTopics = List.of();
+
+    public volatile List<CustomerId> administrators = List.of();
 
     public volatile boolean isDown;
 
@@ -54,6 +56,7 @@ public final class LookupServer {
                                 sales.values().stream()
                                         .filter(sale -> sale.release() && !sale.over())
                                         .toList()));
+        server.createContext("/others/lookups/administrators", it -> answer(it, administrators));
         server.createContext("/lookups/sales/", this::answerSale);
         server.createContext(
                 "/others/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));

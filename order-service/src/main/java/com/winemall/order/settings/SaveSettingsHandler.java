@@ -2,6 +2,7 @@ package com.winemall.order.settings;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.StoreId;
@@ -14,6 +15,7 @@ import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StepUpRequired;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -76,7 +78,8 @@ class SaveSettingsHandler {
     ///
     /// @param basedOn the version of the settings that the editor has seen
     /// @param edit makes the new section from the newest settings
-    /// @throws ProblemException if the section was changed after `basedOn`, or breaks a rule
+    /// @throws ProblemException if the section was changed after `basedOn`, or breaks a rule, or
+    ///   has a new bank account and the editor has not just logged in
     void handle(
             Caller editor, long basedOn, SectionName name, Function<ShopSettings, Section> edit) {
         transaction.executeWithoutResult(_ -> save(editor, basedOn, name, edit));
@@ -114,11 +117,25 @@ class SaveSettingsHandler {
                     Map.of("changedByName", last.changedByName()));
         }
         rules.check(name, before, after);
+        var message = SettingsChanged.of(version, document);
+        var account = after.waysToPay().account();
+        if (account != null && !account.equals(before.waysToPay().account())) {
+            var now = clock.instant();
+            StepUpRequired.check(now);
+            message =
+                    message.with(
+                            new NewBankAccount(
+                                    account.bank(),
+                                    account.number(),
+                                    account.holder(),
+                                    editor.name(),
+                                    now));
+        }
 
         copy.store(document);
         history.add(
                 version, name, name.valueIn(before), name.valueIn(after), editor, clock.instant());
-        publish(version, document);
+        publish(message);
         tellWaitingCustomers(
                 after.pickup().storesMovedSince(before.pickup(), after.offeredLanguages()));
         log.atInfo()
@@ -162,7 +179,7 @@ class SaveSettingsHandler {
             long version = versionAfter(lostAtMost);
             var document = JSON.writeValueAsString(withVersion(stored, version));
             copy.store(document);
-            publish(version, document);
+            publish(SettingsChanged.of(version, document));
             log.atInfo()
                     .addKeyValue("version", version)
                     .log("shop settings published again after a rewind");
@@ -186,15 +203,12 @@ class SaveSettingsHandler {
     @EventListener(ApplicationReadyEvent.class)
     @Scheduled(fixedDelay = 15, initialDelay = 15, timeUnit = TimeUnit.MINUTES)
     void publishAgain() {
-        transaction.executeWithoutResult(
-                _ -> copy.stored().ifPresent(it -> publish(copy.read(it).version(), it)));
+        transaction.executeWithoutResult(_ ->
+                copy.stored()
+                        .ifPresent(it -> publish(SettingsChanged.of(copy.read(it).version(), it))));
     }
 
-    private void publish(long version, String document) {
-        outbox.add(
-                Outgoing.to(
-                        Topics.ORDER_SETTINGS,
-                        "settings/" + version,
-                        SettingsChanged.of(version, document)));
+    private void publish(SettingsChanged message) {
+        outbox.add(Outgoing.to(Topics.ORDER_SETTINGS, "settings/" + message.version(), message));
     }
 }

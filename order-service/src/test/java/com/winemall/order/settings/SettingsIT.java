@@ -15,13 +15,16 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.order.Answer;
+import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.shop.RewindGate;
 import com.winemall.settings.Languages;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -504,6 +507,39 @@ class SettingsIT {
         assertThat(save(section, value).expect(400).invalidField()).isEqualTo("value." + field);
         copy.refresh();
         assertThat(copy.get()).isEqualTo(before);
+    }
+
+    @Test
+    void only_a_new_bank_account_needs_a_recent_login_and_is_published_as_such() {
+        var old = Client.newPerson(shop.admin.port(), TestTokens::adminWithOldLogin);
+        var path = "/api/settings/ways-to-pay";
+        var edit =
+                """
+                {"basedOn":%d,"value":{"offered":[{"way":"PROVIDER"}],"atPickupWithin":"P2D",
+                 "transferWithin":"%s","account":{"bank":"Bank","number":"123","holder":"Cave"}}}
+                """;
+        var before = copy.get();
+
+        var refusal = old.put(path, edit.formatted(before.version(), "P2D")).expect(401);
+
+        assertThat(refusal.text("code")).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
+        assertThat(copy.get()).isEqualTo(before);
+        try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
+            long first =
+                    shop.admin
+                            .put(path, edit.formatted(before.version(), "P2D"))
+                            .expect(200)
+                            .number("/settings/version");
+            long second =
+                    old.put(path, edit.formatted(first, "P3D"))
+                            .expect(200)
+                            .number("/settings/version");
+
+            assertThat(topic.await(it -> it.version() == first).newBankAccount())
+                    .extracting(NewBankAccount::number, NewBankAccount::savedBy)
+                    .containsExactly("123", "Tester");
+            assertThat(topic.await(it -> it.version() == second).newBankAccount()).isNull();
+        }
     }
 
     private OrderId placedForDelivery() {

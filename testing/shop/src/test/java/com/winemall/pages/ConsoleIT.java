@@ -740,7 +740,7 @@ class ConsoleIT extends ConsoleTest {
         openAsAdministrator("/console/integrations");
 
         action(page, "Create a key").click();
-        page.getByLabel("Both roles").check();
+        page.getByLabel("Cellar and Support").check();
         dialog().locator("[name=name]").fill(name);
         button("Create the key").click();
 

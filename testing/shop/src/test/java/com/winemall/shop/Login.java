@@ -13,9 +13,14 @@ public final class Login {
     /// An access token is valid for 15 minutes.
     private static final Duration TOKEN_USED_FOR = Duration.ofMinutes(14);
 
+    /// Some calls of administrators need a login of the last five minutes. The rest of that time is
+    /// left for a browser that gets the token.
+    private static final Duration RECENT_FOR = Duration.ofMinutes(2);
+
     private final MallClient gateway;
     private final String email;
     private final String password;
+    private Duration tokenUsedFor = TOKEN_USED_FOR;
     private String token = "";
     private Instant renewAt = Instant.MIN;
 
@@ -29,6 +34,13 @@ public final class Login {
     Login(MallClient gateway, String email, String password, String token) {
         this(gateway, email, password);
         use(token);
+    }
+
+    /// Returns a login that is always recent enough for keys, webhooks, roles and the bank account.
+    static Login recent(MallClient gateway, String email, String password) {
+        var login = new Login(gateway, email, password);
+        login.tokenUsedFor = RECENT_FOR;
+        return login;
     }
 
     public String email() {
@@ -76,6 +88,6 @@ public final class Login {
 
     private void use(String newToken) {
         token = newToken;
-        renewAt = TestClock.now().plus(TOKEN_USED_FOR);
+        renewAt = TestClock.now().plus(tokenUsedFor);
     }
 }

@@ -32,7 +32,8 @@ public final class Shop implements AutoCloseable {
     private final Caches caches = programs.caches();
     private final MallClient gateway = new MallClient(programs.address("gateway")).patient();
     private final Merchant merchant =
-            new Merchant(this, new Login(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));
+            new Merchant(
+                    this, Login.recent(gateway, Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD));
 
     Shop() {
         var out = new PrintWriter(System.out, true);

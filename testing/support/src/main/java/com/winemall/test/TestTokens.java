@@ -60,9 +60,23 @@ public final class TestTokens {
         return admin(id, TestClock.now());
     }
 
+    /// The login counts as recent for as long as the token is valid.
+    ///
     /// @param now time of the service under test
     public static String admin(CustomerId id, Instant now) {
-        return signed(KEY, claims(id, List.of("CUSTOMER", "ADMIN"), now.plus(LIFETIME)));
+        return admin(id, now, now.plus(LIFETIME));
+    }
+
+    /// Of an administrator whose login is too old for the calls that need a recent one.
+    public static String adminWithOldLogin(CustomerId id) {
+        return admin(id, TestClock.now(), TestClock.now().minus(Duration.ofMinutes(6)));
+    }
+
+    private static String admin(CustomerId id, Instant now, Instant loggedInAt) {
+        var claims = claims(id, List.of("CUSTOMER", "ADMIN"), now.plus(LIFETIME));
+        return signed(
+                KEY,
+                new JWTClaimsSet.Builder(claims).claim("auth_time", Date.from(loggedInAt)).build());
     }
 
     /// @param role such as `CELLAR`

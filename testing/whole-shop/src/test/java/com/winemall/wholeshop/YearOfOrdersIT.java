@@ -136,6 +136,8 @@ class YearOfOrdersIT {
                         "/api/announcements",
                         MALL.admin(),
                         Map.of("subject", words, "message", words, "eventId", allocation));
+        // A webhook needs a recent login.
+        MALL.logIn();
         var webhook =
                 post(
                         "/api/webhooks",

@@ -9,6 +9,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
 import com.winemall.user.consent.AdvertisingConsents;
@@ -24,6 +25,7 @@ import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
+import com.winemall.user.member.Reauthentication;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.PasswordLength;
@@ -49,6 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
+import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
@@ -66,6 +70,7 @@ class MemberController {
 
     private static final Logger log = LoggerFactory.getLogger(MemberController.class);
 
+    private final Reauthentication reauthentication;
     private final Members members;
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
@@ -79,6 +84,7 @@ class MemberController {
     private final Idempotency idempotency;
 
     MemberController(
+            Reauthentication reauthentication,
             Members members,
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
@@ -90,6 +96,7 @@ class MemberController {
             Sessions sessions,
             ProofsOfWork proofs,
             Idempotency idempotency) {
+        this.reauthentication = reauthentication;
         this.members = members;
         this.registerMembers = registerMembers;
         this.updateProfile = updateProfile;
@@ -158,8 +165,28 @@ class MemberController {
 
     @Operation(summary = "List the member's logins")
     @GetMapping("/me/logins")
-    List<Sessions.Login> logins(Caller caller) {
-        return sessions.of(caller.id());
+    List<Sessions.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        return sessions.of(
+                member.id(), member.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
+    }
+
+    /// This needs the password, so that an intruder's login cannot end those of the owner. It needs
+    /// no code, because the app may be on the device that was lost.
+    @Operation(summary = "End one of the member's logins")
+    @DeleteMapping("/me/logins/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void endLogin(
+            Caller caller,
+            @AuthenticationPrincipal Jwt token,
+            @PathVariable UUID id,
+            @Valid @RequestBody EndLogin body,
+            HttpServletRequest request) {
+        var member = reauthentication.require(caller, token, body.password(), request);
+        if (!sessions.end(member.id(), id)) {
+            throw new ProblemException(
+                    CommonProblem.NOT_FOUND, "You have no login with the id " + id);
+        }
     }
 
     /// Members can read their own profile. Staff can read any, because they compare the name with
@@ -195,6 +222,8 @@ class MemberController {
     void leave(Caller caller, @Valid @RequestBody Leave body, HttpServletRequest request) {
         leave.handle(verifier.verify(caller, body.password(), request));
     }
+
+    record EndLogin(@Nullable @PasswordLength(min = 1) Secret password) {}
 
     record Leave(@NotNull @PasswordLength(min = 1) Secret password) {}
 

@@ -7,6 +7,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
+import com.winemall.starter.web.StepUpRequired;
 import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.PersonName;
@@ -14,9 +15,14 @@ import com.winemall.user.secret.RandomToken;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,11 +38,15 @@ import org.springframework.web.bind.annotation.RestController;
 class ApiKeyController {
 
     /// A key with ADMIN could create other ways into the shop, which would outlast its revocation.
-    private static final Set<Role> ROLES = Set.of(Role.CELLAR, Role.SUPPORT);
+    private static final Set<Role> ROLES = Set.of(Role.CELLAR, Role.SUPPORT, Role.ACCOUNTING);
 
+    private static final Duration LIFETIME_MAX = Duration.ofDays(3_653);
+
+    private final Clock clock;
     private final ApiKeys keys;
 
-    ApiKeyController(ApiKeys keys) {
+    ApiKeyController(Clock clock, ApiKeys keys) {
+        this.clock = clock;
         this.keys = keys;
     }
 
@@ -52,29 +62,43 @@ class ApiKeyController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     CreatedApiKey create(Caller caller, @Valid @RequestBody NewApiKey body) {
+        var now = clock.instant();
+        StepUpRequired.check(now);
         if (body.roles().isEmpty() || !ROLES.containsAll(body.roles())) {
-            throw ProblemException.invalid("roles", "must be CELLAR, SUPPORT or both");
+            throw ProblemException.invalid(
+                    "roles", "must be one or more of CELLAR, SUPPORT and ACCOUNTING");
+        }
+        // The key's last access token ends with it, and tokens have whole seconds.
+        var end =
+                body.expiresAt() == null ? null : body.expiresAt().truncatedTo(ChronoUnit.SECONDS);
+        if (end != null && (!end.isAfter(now) || end.isAfter(now.plus(LIFETIME_MAX)))) {
+            throw ProblemException.invalid("expiresAt", "must be within the next ten years");
         }
         var key = new Secret(KeyExchange.PREFIX + RandomToken.next().value());
         var name = body.name().strip();
         var roles = body.roles().stream().distinct().sorted().toList();
-        var id = keys.add(key, name, roles, caller);
+        var id = keys.add(key, name, roles, end, caller);
         SecurityLog.about(caller.id()).addKeyValue("keyId", id).log("API key created");
-        return new CreatedApiKey(id, name, roles, key);
+        return new CreatedApiKey(id, name, roles, end, key);
     }
 
     @Operation(summary = "Revoke an API key")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void revoke(Caller caller, @PathVariable UUID id) {
-        if (!keys.revoke(id, caller)) {
+        if (!keys.revoke(id, caller.name())) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "No API key has the id " + id);
         }
         SecurityLog.about(caller.id()).addKeyValue("keyId", id).log("API key revoked");
     }
 
-    record NewApiKey(@NotNull @PersonName String name, @NotNull List<@NotNull Role> roles) {}
+    /// @param expiresAt absent for a key that is valid until it is revoked
+    record NewApiKey(
+            @NotNull @PersonName String name,
+            @NotNull List<@NotNull Role> roles,
+            @Nullable Instant expiresAt) {}
 
     /// @param key is in no other answer
-    record CreatedApiKey(UUID id, String name, List<Role> roles, Secret key) {}
+    record CreatedApiKey(
+            UUID id, String name, List<Role> roles, @Nullable Instant expiresAt, Secret key) {}
 }

@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 
+import com.winemall.contracts.SecurityChange;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.jdbc.SqlArrays;
 import com.winemall.starter.secret.Secret;
@@ -11,16 +12,23 @@ import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.Administrators;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.SecurityNotices;
 import com.winemall.user.session.Revocations;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,11 +36,17 @@ import org.springframework.transaction.annotation.Transactional;
 /// The stored API keys. A key has 256 random bits, so a fast hash protects it.
 @Component
 @Transactional
-class ApiKeys {
+public class ApiKeys {
+
+    /// A key that is older has outlasted the mail about its creation, and a till may depend on it.
+    private static final Duration RECENT = Duration.ofDays(7);
 
     private static final String COLUMNS =
-            "id, name, roles, created_at, created_by, last_used_at, revoked_at, revoked_by";
+            "id, name, roles, created_at, created_by, expires_at, last_used_at, revoked_at, revoked_by";
+    private static final String IS_VALID =
+            "revoked_at is null and (expires_at is null or expires_at > :now)";
 
+    private final SecurityNotices notices;
     private final Administrators administrators;
     private final Revocations revocations;
     private final JdbcClient jdbc;
@@ -40,11 +54,13 @@ class ApiKeys {
     private final Clock clock;
 
     ApiKeys(
+            SecurityNotices notices,
             Administrators administrators,
             Revocations revocations,
             JdbcClient jdbc,
             FreshIds ids,
             Clock clock) {
+        this.notices = notices;
         this.administrators = administrators;
         this.revocations = revocations;
         this.jdbc = jdbc;
@@ -52,14 +68,20 @@ class ApiKeys {
         this.clock = clock;
     }
 
-    UUID add(Secret key, String name, List<Role> roles, Caller administrator) {
+    UUID add(
+            Secret key,
+            String name,
+            List<Role> roles,
+            @Nullable Instant expiresAt,
+            Caller administrator) {
         // An administrator who has just lost the role must not leave a key behind.
         administrators.lock(administrator.id());
         var id = ids.next();
         jdbc.sql(
                         """
-                        insert into api_key (id, key_hash, name, roles, created_at, created_by)
-                        values (:id, :hash, :name, :roles::text[], :now, :by)
+                        insert into api_key (id, key_hash, name, roles, created_at, created_by,
+                                             creator_id, expires_at)
+                        values (:id, :hash, :name, :roles::text[], :now, :by, :creator, :expiresAt)
                         """)
                 .param("id", id)
                 .param("hash", Sha256.of(key.value()))
@@ -67,21 +89,66 @@ class ApiKeys {
                 .param("roles", SqlArrays.texts(roles, Role::name))
                 .param("now", utc(clock.instant()))
                 .param("by", administrator.name())
+                .param("creator", administrator.id().value())
+                .param("expiresAt", expiresAt == null ? null : utc(expiresAt))
                 .update();
+        notices.send(SecurityChange.KEY_CREATED, administrator.id(), List.of(name), roles);
         return id;
+    }
+
+    /// Revokes the keys that an administrator has made in the last seven days, and tells all
+    /// administrators which keys these were, and which keys of the shop are still valid.
+    public void revokeRecentOf(Member administrator) {
+        var now = clock.instant();
+        var recent =
+                valid(
+                        "creator_id = :creator and created_at > :since",
+                        Map.of(
+                                "creator",
+                                administrator.id().value(),
+                                "since",
+                                utc(now.minus(RECENT))));
+        for (var key : recent) {
+            revoke(key.id(), administrator.name());
+            SecurityLog.about(administrator.id())
+                    .addKeyValue("keyId", key.id())
+                    .log("API key revoked by the recovery of its creator's account");
+        }
+        tell(SecurityChange.KEYS_REVOKED, administrator, recent);
+        tell(SecurityChange.KEYS_KEPT, administrator, valid("true", Map.of()));
+    }
+
+    private List<ApiKey> valid(String condition, Map<String, ?> parameters) {
+        return jdbc.sql(
+                        "select %s from api_key where %s and %s order by id"
+                                .formatted(COLUMNS, IS_VALID, condition))
+                .params(parameters)
+                .param("now", utc(clock.instant()))
+                .query((row, _) -> key(row))
+                .list();
+    }
+
+    private void tell(SecurityChange change, Member administrator, List<ApiKey> keys) {
+        if (!keys.isEmpty()) {
+            notices.send(
+                    change,
+                    administrator.id(),
+                    keys.stream().map(ApiKey::name).toList(),
+                    List.of());
+        }
     }
 
     /// Records that a key is in use.
     ///
-    /// @return empty if the key is unknown or revoked
+    /// @return empty if the key is unknown, revoked or expired
     Optional<ApiKey> use(Secret key) {
         return jdbc.sql(
                         """
                         update api_key set last_used_at = :now
-                        where key_hash = :hash and revoked_at is null
+                        where key_hash = :hash and %s
                         returning %s
                         """
-                                .formatted(COLUMNS))
+                                .formatted(IS_VALID, COLUMNS))
                 .param("now", utc(clock.instant()))
                 .param("hash", Sha256.of(key.value()))
                 .query((row, _) -> key(row))
@@ -90,8 +157,9 @@ class ApiKeys {
 
     /// A key that is revoked already keeps its first revocation.
     ///
+    /// @param by the name of the administrator
     /// @return whether there is such a key
-    boolean revoke(UUID id, Caller administrator) {
+    boolean revoke(UUID id, String by) {
         int found =
                 jdbc.sql(
                                 """
@@ -101,7 +169,7 @@ class ApiKeys {
                                 where id = :id
                                 """)
                         .param("now", utc(clock.instant()))
-                        .param("by", administrator.name())
+                        .param("by", by)
                         .param("id", id)
                         .update();
         if (found == 0) {
@@ -139,6 +207,7 @@ class ApiKeys {
                 Stream.of((String[]) row.getArray("roles").getArray()).map(Role::valueOf).toList(),
                 instant(row, "created_at"),
                 row.getString("created_by"),
+                instantOrNull(row, "expires_at"),
                 instantOrNull(row, "last_used_at"),
                 instantOrNull(row, "revoked_at"),
                 row.getString("revoked_by"));

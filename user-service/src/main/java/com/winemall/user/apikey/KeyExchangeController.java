@@ -23,7 +23,9 @@ class KeyExchangeController {
     KeyExchange.Answer exchange(@RequestBody KeyExchange.Request body) {
         return new KeyExchange.Answer(
                 keys.use(new Secret(body.key()))
-                        .map(key -> tokens.issueToKey(key.id(), key.name(), key.roles()))
+                        .map(key ->
+                                tokens.issueToKey(
+                                        key.id(), key.name(), key.roles(), key.expiresAt()))
                         .map(token -> token.value().value())
                         .orElse(null));
     }

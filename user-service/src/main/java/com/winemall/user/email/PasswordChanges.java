@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.user.member.Member;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.session.Sessions;
+import com.winemall.user.staff.AccountRecovery;
 import org.springframework.stereotype.Component;
 
 /// Replaces a password, and ends every other way into the account: its logins, its passkeys and the
@@ -10,11 +11,14 @@ import org.springframework.stereotype.Component;
 @Component
 public class PasswordChanges {
 
+    private final AccountRecovery recovery;
     private final Passkeys passkeys;
     private final Sessions sessions;
     private final EmailTokens tokens;
 
-    PasswordChanges(Passkeys passkeys, Sessions sessions, EmailTokens tokens) {
+    PasswordChanges(
+            AccountRecovery recovery, Passkeys passkeys, Sessions sessions, EmailTokens tokens) {
+        this.recovery = recovery;
         this.passkeys = passkeys;
         this.sessions = sessions;
         this.tokens = tokens;
@@ -22,6 +26,7 @@ public class PasswordChanges {
 
     /// @param member locked; the caller stores it afterwards
     public void change(Member member, String newHash) {
+        recovery.recover(member);
         member.changePassword(newHash);
         passkeys.removeAll(member.id());
         sessions.endAll(member.id(), member.version());

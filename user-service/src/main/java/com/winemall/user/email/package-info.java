@@ -1,6 +1,14 @@
 /// Links in mails, which confirm an address, reset a password or claim an imported account.
 @ApplicationModule(
-        allowedDependencies = {"consent", "member", "passkey", "password", "secret", "session"})
+        allowedDependencies = {
+            "consent",
+            "member",
+            "passkey",
+            "password",
+            "secret",
+            "session",
+            "staff"
+        })
 @NullMarked
 package com.winemall.user.email;
 

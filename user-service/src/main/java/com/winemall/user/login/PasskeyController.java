@@ -5,24 +5,18 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Revocation;
-import com.winemall.user.member.AccountDeleted;
-import com.winemall.user.member.FreshLoginRequired;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
-import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.member.Reauthentication;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.passkey.Passkeys.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
-import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -48,26 +42,20 @@ class PasskeyController {
     private final PasskeyHandler handler;
     private final Passkeys passkeys;
     private final RelyingParty relyingParty;
-    private final Members members;
-    private final PasswordVerifier verifier;
+    private final Reauthentication reauthentication;
     private final SessionCookies cookies;
-    private final Clock clock;
 
     PasskeyController(
             PasskeyHandler handler,
             Passkeys passkeys,
             RelyingParty relyingParty,
-            Members members,
-            PasswordVerifier verifier,
-            SessionCookies cookies,
-            Clock clock) {
+            Reauthentication reauthentication,
+            SessionCookies cookies) {
         this.handler = handler;
         this.passkeys = passkeys;
         this.relyingParty = relyingParty;
-        this.members = members;
-        this.verifier = verifier;
+        this.reauthentication = reauthentication;
         this.cookies = cookies;
-        this.clock = clock;
     }
 
     @Operation(summary = "Begin a login with a passkey")
@@ -85,7 +73,7 @@ class PasskeyController {
             @Valid @RequestBody PasskeyAssertion body,
             HttpServletRequest request,
             HttpServletResponse response) {
-        cookies.set(request, response, handler.login(body));
+        cookies.logIn(request, response, handler.login(body));
     }
 
     @Operation(summary = "List the member's passkeys")
@@ -101,7 +89,7 @@ class PasskeyController {
             @AuthenticationPrincipal Jwt token,
             @Valid @RequestBody PasskeyProof body,
             HttpServletRequest request) {
-        var member = proven(caller, token, body.password(), request);
+        var member = reauthentication.require(caller, token, body.password(), request);
         return new PasskeyOptions(
                 handler.challengeToAdd(member, body.code()),
                 relyingParty.id(),
@@ -126,27 +114,11 @@ class PasskeyController {
             @PathVariable UUID id,
             @Valid @RequestBody PasskeyRemoval body,
             HttpServletRequest request) {
-        var member = proven(caller, token, body.password(), request);
+        var member = reauthentication.require(caller, token, body.password(), request);
         if (!handler.remove(member.id(), id, token.getClaimAsString(Revocation.LOGIN_CLAIM))) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND, "You have no passkey with the id " + id);
         }
-    }
-
-    /// Returns the member, who has to send the password. A member without one has to have just
-    /// logged in at a provider.
-    private Member proven(
-            Caller caller, Jwt token, @Nullable Secret password, HttpServletRequest request) {
-        if (password != null) {
-            return verifier.verify(caller, password, request).member();
-        }
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
-        if (member.hasPassword()) {
-            throw ProblemException.invalid("password", "must not be null");
-        }
-        FreshLoginRequired.check(
-                token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM), clock.instant());
-        return member;
     }
 
     record PasskeyChallenge(String challenge, String rpId) {}

@@ -162,7 +162,7 @@ class ProviderController {
     }
 
     private void logIn(HttpServletRequest request, HttpServletResponse response, TokenPair tokens) {
-        cookies.set(request, response, tokens);
+        cookies.logIn(request, response, tokens);
         SessionCookies.clearPending(request, response);
     }
 

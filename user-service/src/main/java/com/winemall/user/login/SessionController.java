@@ -47,7 +47,7 @@ class SessionController {
             HttpServletRequest request,
             HttpServletResponse response) {
         var tokens = handler.login(body, cookies.client(request, body.email()));
-        cookies.set(request, response, tokens);
+        cookies.logIn(request, response, tokens);
         cookies.remember(request, response, body.email());
     }
 

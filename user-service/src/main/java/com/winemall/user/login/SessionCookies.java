@@ -34,10 +34,12 @@ class SessionCookies {
     /// The longest cookie lifetime that browsers accept.
     private static final Duration BROWSER_LIFETIME = Duration.ofDays(400);
 
+    private final Sessions sessions;
     private final ServiceSecret secret;
     private final Clock clock;
 
-    SessionCookies(ServiceSecret secret, Clock clock) {
+    SessionCookies(Sessions sessions, ServiceSecret secret, Clock clock) {
+        this.sessions = sessions;
         this.secret = secret;
         this.clock = clock;
     }
@@ -77,6 +79,12 @@ class SessionCookies {
                         secret.hmac(
                                 ServiceSecret.Purpose.KNOWN_BROWSERS,
                                 id + " " + email.toLowerCase(Locale.ROOT)));
+    }
+
+    /// Gives a browser a new login, and ends the one whose cookies this replaces.
+    void logIn(HttpServletRequest request, HttpServletResponse response, TokenPair tokens) {
+        refreshToken(request).map(Secret::new).ifPresent(sessions::end);
+        set(request, response, tokens);
     }
 
     void set(HttpServletRequest request, HttpServletResponse response, TokenPair tokens) {

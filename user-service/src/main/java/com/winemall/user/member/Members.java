@@ -50,6 +50,8 @@ public interface Members extends Repository<Member, UUID> {
 
     List<Member> findByIdInOrEmailKeyIn(Collection<UUID> ids, Collection<String> keys);
 
+    List<Member> findByRole(Role role);
+
     boolean existsByRoleAndId(Role role, UUID id);
 
     boolean existsByRoleAndIdNot(Role role, UUID id);

@@ -7,6 +7,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
+import com.winemall.starter.web.StepUpRequired;
 import com.winemall.tokens.Revocation;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Members;
@@ -16,6 +17,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +39,19 @@ class SecondFactorController {
 
     private static final String OWN = "/api/users/me/second-factor";
 
+    private final Clock clock;
     private final CurrentSettings settings;
     private final SecondFactors factors;
     private final Members members;
     private final PasswordVerifier passwords;
 
     SecondFactorController(
+            Clock clock,
             CurrentSettings settings,
             SecondFactors factors,
             Members members,
             PasswordVerifier passwords) {
+        this.clock = clock;
         this.settings = settings;
         this.factors = factors;
         this.members = members;
@@ -102,6 +107,7 @@ class SecondFactorController {
                     CommonProblem.FORBIDDEN,
                     "Remove your own second factor with your password and a code, at " + OWN);
         }
+        StepUpRequired.check(clock.instant());
         if (!remove(new CustomerId(id), caller)) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND,

@@ -1,6 +1,7 @@
 package com.winemall.user.secondfactor;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SecurityChange;
 import com.winemall.settings.LocalMall;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.Secret;
@@ -12,12 +13,14 @@ import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
+import com.winemall.user.member.SecurityNotices;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import com.winemall.user.session.Sessions;
+import com.winemall.user.staff.AccountRecovery;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -47,6 +50,8 @@ public class SecondFactors {
     private static final int RECOVERY_CODE_LENGTH = 10;
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
+    private final AccountRecovery recovery;
+    private final SecurityNotices notices;
     private final Passkeys passkeys;
     private final JdbcClient jdbc;
     private final LoginAttempts attempts;
@@ -60,6 +65,8 @@ public class SecondFactors {
     private final SecureRandom random = new SecureRandom();
 
     SecondFactors(
+            AccountRecovery recovery,
+            SecurityNotices notices,
             Passkeys passkeys,
             JdbcClient jdbc,
             LoginAttempts attempts,
@@ -70,6 +77,8 @@ public class SecondFactors {
             Environment environment,
             TransactionOperations transaction,
             Clock clock) {
+        this.recovery = recovery;
+        this.notices = notices;
         this.passkeys = passkeys;
         this.jdbc = jdbc;
         this.attempts = attempts;
@@ -199,6 +208,10 @@ public class SecondFactors {
             if (isRequiredFor(member) || !removedBy.equals(id)) {
                 passkeys.removeAll(id);
                 sessions.endAllBut(null, id);
+            }
+            if (!removedBy.equals(id)) {
+                notices.sendAbout(member, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
+                recovery.recover(member);
             }
             return true;
         });

@@ -27,6 +27,10 @@ public record Session(
     ///
     /// @param role the member's present one, which may have changed since the login began
     public boolean mayGoOn(Role role, Instant now) {
+        return mayGoOn(beganAt, provider, role, now);
+    }
+
+    static boolean mayGoOn(Instant beganAt, @Nullable String provider, Role role, Instant now) {
         return role == Role.CUSTOMER
                 ? now.isBefore(beganAt.plus(LIFETIME_OF_CUSTOMERS))
                 : provider == null && now.isBefore(beganAt.plus(LIFETIME_OF_STAFF));

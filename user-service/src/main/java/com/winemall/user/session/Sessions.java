@@ -1,5 +1,7 @@
 package com.winemall.user.session;
 
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -10,6 +12,7 @@ import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.SecurityLog;
+import com.winemall.tokens.Role;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
 import java.sql.ResultSet;
@@ -28,11 +31,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.http.HttpHeaders;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /// Logins, each kept alive by refresh tokens. A refresh token is used once: using it spends it and
 /// issues its successor. If a spent token is used again, one of the two users stole it; the whole
@@ -43,6 +48,7 @@ public class Sessions implements KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(Sessions.class);
     private static final Duration REPEATABLE_FOR = Duration.ofSeconds(30);
+    private static final int USER_AGENT_MAX = 256;
 
     /// How long each refresh token is valid.
     public static final Duration TOKEN_LIFETIME = Duration.ofDays(30);
@@ -78,9 +84,11 @@ public class Sessions implements KeepsRows {
         var now = clock.instant();
         jdbc.sql(
                         """
-                        insert into refresh_family (id, customer_id, provider, created_at)
-                        values (:id, :customer, :provider, :now)
+                        insert into refresh_family (id, customer_id, provider, created_at, user_agent)
+                        values (:id, :customer, :provider, :now, left(:userAgent, :userAgentMax))
                         """)
+                .param("userAgent", userAgent())
+                .param("userAgentMax", USER_AGENT_MAX)
                 .param("id", loginId)
                 .param("provider", provider)
                 .param("customer", customerId.value())
@@ -89,6 +97,13 @@ public class Sessions implements KeepsRows {
         var token = RandomToken.next();
         addToken(loginId, token, now);
         return new Session(loginId, now, now, provider, token);
+    }
+
+    private static @Nullable String userAgent() {
+        return RequestContextHolder.getRequestAttributes()
+                        instanceof ServletRequestAttributes current
+                ? current.getRequest().getHeader(HttpHeaders.USER_AGENT)
+                : null;
     }
 
     /// Exchanges refresh tokens for their successors, with the same few statements for any number
@@ -164,10 +179,8 @@ public class Sessions implements KeepsRows {
     @Transactional
     public void end(Secret token) {
         var found = find(List.of(token), "").get(token);
-        if (found != null && end("id = :key", found.loginId(), Reason.LOGGED_OUT)) {
-            SecurityLog.about(found.customerId())
-                    .addKeyValue("loginId", found.loginId())
-                    .log("login ended");
+        if (found != null) {
+            logOut(found.customerId(), found.loginId());
         }
     }
 
@@ -232,17 +245,46 @@ public class Sessions implements KeepsRows {
         end("provider is not null and customer_id = :key", customerId.value(), Reason.LOGGED_OUT);
     }
 
-    /// The logins of the last month, newest first.
-    public List<Login> of(CustomerId customerId) {
+    /// Ends one login of a member.
+    ///
+    /// @return whether the member has such a login, which may have ended before
+    @Transactional
+    public boolean end(CustomerId customerId, UUID loginId) {
+        boolean isOwn =
+                jdbc.sql(
+                                "select exists (select from refresh_family where id = ? and customer_id = ?)")
+                        .params(loginId, customerId.value())
+                        .query(Boolean.class)
+                        .single();
+        if (isOwn) {
+            logOut(customerId, loginId);
+        }
+        return isOwn;
+    }
+
+    private void logOut(CustomerId customerId, UUID loginId) {
+        if (end("id = :key", loginId, Reason.LOGGED_OUT)) {
+            SecurityLog.about(customerId).addKeyValue("loginId", loginId).log("login ended");
+        }
+    }
+
+    /// The logins that were used in the last month, newest first.
+    ///
+    /// @param role the member's, which decides how long a login lasts
+    /// @param currentId of the caller's login
+    public List<Login> of(CustomerId customerId, Role role, @Nullable String currentId) {
+        var now = clock.instant();
         return jdbc.sql(
                         """
-                        select created_at as at, ended_at, provider
+                        select id, created_at, ended_at, provider, user_agent,
+                               (select max(issued_at) from refresh_token
+                                where family_id = refresh_family.id) as renewed_at
                         from refresh_family
                         where customer_id = :customer
-                        order by created_at desc
+                        order by created_at desc, id desc
                         """)
                 .param("customer", customerId.value())
-                .query(new SimplePropertyRowMapper<>(Login.class))
+                .query((row, _) -> Login.in(row, role, currentId, now))
                 .list();
     }
 
@@ -369,7 +411,43 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         record NotValid() implements Renewal {}
     }
 
-    public record Login(Instant at, @Nullable Instant endedAt, @Nullable String provider) {}
+    /// @param renewedAt when the login last got an access token
+    /// @param userAgent the header with which the login began
+    /// @param active false if the login was ended or has expired
+    /// @param current whether this request belongs to the login
+    public record Login(
+            UUID id,
+            Instant at,
+            @Nullable Instant renewedAt,
+            @Nullable Instant endedAt,
+            @Nullable String provider,
+            @Nullable String userAgent,
+            boolean active,
+            boolean current) {
+
+        static Login in(ResultSet row, Role role, @Nullable String currentId, Instant now)
+                throws SQLException {
+            var id = row.getObject("id", UUID.class);
+            var at = instant(row, "created_at");
+            var renewedAt = instantOrNull(row, "renewed_at");
+            var endedAt = instantOrNull(row, "ended_at");
+            var provider = row.getString("provider");
+            boolean isActive =
+                    endedAt == null
+                            && renewedAt != null
+                            && now.isBefore(renewedAt.plus(TOKEN_LIFETIME))
+                            && Session.mayGoOn(at, provider, role, now);
+            return new Login(
+                    id,
+                    at,
+                    renewedAt,
+                    endedAt,
+                    provider,
+                    row.getString("user_agent"),
+                    isActive,
+                    id.toString().equals(currentId));
+        }
+    }
 
     private enum Reason {
         REUSED,

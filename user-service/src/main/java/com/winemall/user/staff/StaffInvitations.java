@@ -5,7 +5,8 @@ import java.util.UUID;
 import org.springframework.data.repository.Repository;
 
 /// The invitations, by the id of the invited member. They need no locks of their own, because they
-/// change only under [com.winemall.user.member.Administrators#lock()].
+/// change only under [com.winemall.user.member.Administrators#lock()]. Only [AccountRecovery]
+/// deletes them without it, which makes a concurrent acceptance fail.
 public interface StaffInvitations extends Repository<StaffInvitation, UUID> {
 
     Optional<StaffInvitation> findOneById(UUID customerId);
@@ -16,8 +17,6 @@ public interface StaffInvitations extends Repository<StaffInvitation, UUID> {
 
     /// @return how many invitations were deleted
     long deleteByCustomerId(UUID customerId);
-
-    void deleteByInvitedBy(UUID administratorId);
 
     void flush();
 }

@@ -1,6 +1,7 @@
 package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
@@ -15,12 +16,14 @@ import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.member.SecurityNotices;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.Revocations;
 import com.winemall.user.session.Sessions;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -34,6 +37,8 @@ class StaffRoles {
     private static final Logger log = LoggerFactory.getLogger(StaffRoles.class);
     private static final Duration INVITED_FOR = Duration.ofDays(7);
 
+    private final AccountRecovery recovery;
+    private final SecurityNotices notices;
     private final Passkeys passkeys;
     private final Administrators administrators;
     private final Members members;
@@ -47,6 +52,8 @@ class StaffRoles {
     private final Clock clock;
 
     StaffRoles(
+            AccountRecovery recovery,
+            SecurityNotices notices,
             Passkeys passkeys,
             Administrators administrators,
             Members members,
@@ -58,6 +65,8 @@ class StaffRoles {
             RoleChangeEntries history,
             FreshIds ids,
             Clock clock) {
+        this.recovery = recovery;
+        this.notices = notices;
         this.passkeys = passkeys;
         this.administrators = administrators;
         this.members = members;
@@ -82,8 +91,10 @@ class StaffRoles {
                 members.findLockedByEmailKey(email.key())
                         .orElseGet(() -> register(invitedBy, email, unknownPasswordHash));
         if (member.role() == Role.CUSTOMER) {
+            notices.sendAbout(member, SecurityChange.STAFF_INVITED, invitedBy, List.of(role));
             sendInvitation(invitedBy, member, role);
         } else if (member.role() != role) {
+            notices.sendAbout(member, SecurityChange.ROLE_CHANGED, invitedBy, List.of(role));
             change(member, role, invitedBy);
         }
         return member;
@@ -154,6 +165,7 @@ class StaffRoles {
         }
         boolean wasStaff = member.role() != Role.CUSTOMER;
         if (wasStaff) {
+            notices.sendAbout(member, SecurityChange.ROLE_REMOVED, removedBy, List.of());
             change(member, Role.CUSTOMER, removedBy);
         }
 
@@ -175,8 +187,7 @@ class StaffRoles {
         if (member.role() != Role.CUSTOMER) {
             revocations.revoke(member.id(), member.version());
         }
-        // Only administrators invite, so these invitations end with that role.
-        invitations.deleteByInvitedBy(member.id().value());
+        recovery.recover(member);
         member.changeRole(to);
         members.saveAndFlush(member);
         // Staff log in with their password.

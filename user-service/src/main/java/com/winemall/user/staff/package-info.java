@@ -1,5 +1,6 @@
 /// The shop's staff: invitations, roles, and who changed them.
-@ApplicationModule(allowedDependencies = {"member", "passkey", "password", "secret", "session"})
+@ApplicationModule(
+        allowedDependencies = {"apikey", "member", "passkey", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.staff;
 

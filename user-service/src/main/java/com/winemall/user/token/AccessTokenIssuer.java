@@ -4,6 +4,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.StepUpRequired;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.KeyExchange;
@@ -17,12 +18,14 @@ import com.winemall.user.session.Session;
 import com.winemall.user.session.Sessions;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Issues the access tokens by which all services authenticate requests.
@@ -64,6 +67,7 @@ public class AccessTokenIssuer {
 
     private JWTClaimsSet.Builder claimsOf(Member member, Role role, Session session) {
         return claimsOf(member, role)
+                .claim(StepUpRequired.AUTH_TIME_CLAIM, session.beganAt().getEpochSecond())
                 .claim(Revocation.LOGIN_CLAIM, session.id().toString())
                 .claim(Revocation.ISSUED_CLAIM, session.renewedAt().toEpochMilli());
     }
@@ -119,13 +123,18 @@ public class AccessTokenIssuer {
     }
 
     /// For a program with an API key. Its name is marked, so that histories tell it from a person.
-    public AccessToken issueToKey(UUID id, String name, List<Role> roles) {
+    ///
+    /// @param end of the key, which the token does not outlast; null if it has none
+    public AccessToken issueToKey(UUID id, String name, List<Role> roles, @Nullable Instant end) {
+        var now = clock.instant();
+        boolean endsSooner = end != null && end.isBefore(now.plus(KeyExchange.TOKEN_LIFETIME));
         return issue(
                 new JWTClaimsSet.Builder()
                         .subject(id.toString())
                         .claim("name", name + " (API)")
                         .claim("roles", roles.stream().map(Role::name).toList()),
-                KeyExchange.TOKEN_LIFETIME);
+                now,
+                endsSooner ? Duration.between(now, end) : KeyExchange.TOKEN_LIFETIME);
     }
 
     /// For the scheduled audit. Its role allows reading `/audit/**` and nothing else.
@@ -139,7 +148,10 @@ public class AccessTokenIssuer {
     }
 
     private AccessToken issue(JWTClaimsSet.Builder claims, Duration lifetime) {
-        var now = clock.instant();
+        return issue(claims, clock.instant(), lifetime);
+    }
+
+    private AccessToken issue(JWTClaimsSet.Builder claims, Instant now, Duration lifetime) {
         claims.issuer(TokenDecoder.ISSUER)
                 .issueTime(Date.from(now))
                 .expirationTime(Date.from(now.plus(lifetime)));

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.Sha256;
+import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.KeyExchange;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
 import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -19,11 +23,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @UserServiceTest
 class ApiKeyIT {
 
+    private final TestClock clock;
     private final Api api;
     private final JdbcClient jdbc;
     private final String[] admin;
 
-    ApiKeyIT(Api api, JdbcClient jdbc) {
+    ApiKeyIT(TestClock clock, Api api, JdbcClient jdbc) {
+        this.clock = clock;
         this.api = api;
         this.jdbc = jdbc;
         this.admin = bearer(api.administratorToken());
@@ -88,6 +94,31 @@ class ApiKeyIT {
         assertThat(create(admin, "ADMIN").status()).isEqualTo(400);
         assertThat(create(admin, "CUSTOMER").status()).isEqualTo(400);
         assertThat(create(admin).status()).isEqualTo(400);
+    }
+
+    @Test
+    void a_key_with_an_end_stops_then_and_so_does_its_last_token() throws ParseException {
+        var end = clock.instant().plus(Duration.ofMinutes(10));
+        var created = createUntil(end);
+        var token = SignedJWT.parse(exchange(created.text("key")).text("accessToken"));
+
+        assertThat(token.getJWTClaimsSet().getExpirationTime().toInstant())
+                .isEqualTo(Instant.parse(created.text("expiresAt")))
+                .isBetween(end.minusSeconds(1), end);
+        assertThat(token.getJWTClaimsSet().getStringListClaim("roles"))
+                .containsExactly("ACCOUNTING");
+        assertThat(createUntil(clock.instant()).outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(createUntil(end.plus(Duration.ofDays(4_000))).outcome())
+                .isEqualTo("400 INVALID_REQUEST");
+        clock.advanceTo(end);
+        assertThat(exchange(created.text("key")).body()).isEqualTo("{}");
+    }
+
+    private Api.Answer createUntil(Instant end) {
+        return api.post(
+                "/api/keys",
+                Map.of("name", "Books", "roles", List.of("ACCOUNTING"), "expiresAt", end),
+                admin);
     }
 
     private Api.Answer create(String[] caller, String... roles) {

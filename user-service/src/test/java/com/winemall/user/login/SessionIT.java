@@ -168,6 +168,18 @@ class SessionIT {
         assertThat(api.delete("/api/session").status()).isEqualTo(204);
     }
 
+    @Test
+    void a_new_login_of_a_browser_ends_the_one_that_it_replaces() {
+        var member = api.aMember();
+        var first = login(member);
+
+        var second = login(member, "Cookie", "refresh=" + value(first, "refresh"));
+
+        assertThat(api.isRevoked(value(first, "access"))).isTrue();
+        assertThat(api.isRevoked(value(second, "access"))).isFalse();
+        assertThat(api.isRevoked(member.accessToken())).isFalse();
+    }
+
     private Api.Answer login(Api.Account member, String... headers) {
         return api.post(
                 "/api/session", Map.of("email", member.email(), "password", PASSWORD), headers);

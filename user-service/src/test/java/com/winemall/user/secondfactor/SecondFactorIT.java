@@ -14,11 +14,13 @@ import com.winemall.user.Api.Answer;
 import com.winemall.user.Device;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.member.Members;
+import com.winemall.user.member.SecurityNotices;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secondfactor.SecondFactors.SecondFactorSettings;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Sessions;
+import com.winemall.user.staff.AccountRecovery;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
@@ -37,6 +39,8 @@ class SecondFactorIT {
     private static final String OWN = "/api/users/me/second-factor";
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
+    private final AccountRecovery recovery;
+    private final SecurityNotices notices;
     private final Passkeys passkeys;
     private final Api api;
     private final TestClock clock;
@@ -48,6 +52,8 @@ class SecondFactorIT {
     private final TransactionOperations transaction;
 
     SecondFactorIT(
+            AccountRecovery recovery,
+            SecurityNotices notices,
             Passkeys passkeys,
             Api api,
             TestClock clock,
@@ -57,6 +63,8 @@ class SecondFactorIT {
             LoginAttempts attempts,
             ServiceSecret secret,
             TransactionOperations transaction) {
+        this.recovery = recovery;
+        this.notices = notices;
         this.passkeys = passkeys;
         this.api = api;
         this.clock = clock;
@@ -233,6 +241,8 @@ class SecondFactorIT {
     private SecondFactors factorsOf(MockEnvironment shop, boolean requiredForStaff) {
         var settings = new SecondFactorSettings(requiredForStaff);
         return new SecondFactors(
+                recovery,
+                notices,
                 passkeys,
                 jdbc,
                 attempts,

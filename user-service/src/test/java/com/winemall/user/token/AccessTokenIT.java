@@ -64,6 +64,7 @@ class AccessTokenIT {
                         "roles",
                         "ver",
                         "sid",
+                        "auth_time",
                         "iat_ms",
                         "email_verified",
                         "iat",

@@ -2,6 +2,8 @@ package com.winemall.contracts.order;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.WireName;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// The merchant's settings after a change, sent by order-service. Each message has all saved
 /// sections, so a consumer needs only the one with the highest version.
@@ -9,11 +11,24 @@ import com.winemall.contracts.WireName;
 /// @param shop the same in all messages, so that they share a partition
 /// @param document the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a
 ///   consumer also stores the fields that only newer versions know.
+/// @param newBankAccount present only in the first message about the change that has saved it
 @WireName("SettingsChanged")
-public record SettingsChanged(String shop, long version, String document) implements Message {
+public record SettingsChanged(
+        String shop, long version, String document, @Nullable NewBankAccount newBankAccount)
+        implements Message {
+
+    /// The account to which customers transfer from now on.
+    ///
+    /// @param savedBy the name of the administrator
+    public record NewBankAccount(
+            String bank, String number, String holder, String savedBy, Instant at) {}
 
     public static SettingsChanged of(long version, String document) {
-        return new SettingsChanged("shop", version, document);
+        return new SettingsChanged("shop", version, document, null);
+    }
+
+    public SettingsChanged with(NewBankAccount account) {
+        return new SettingsChanged(shop, version, document, account);
     }
 
     @Override

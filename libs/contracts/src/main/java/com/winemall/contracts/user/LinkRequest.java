@@ -2,8 +2,10 @@ package com.winemall.contracts.user;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A request for a mail with a link. Its token opens the member's account, so it is encrypted as a
@@ -82,4 +84,32 @@ public sealed interface LinkRequest extends Message {
     /// password, and needs no token.
     @WireName("PasskeyAdded")
     record PasskeyAdded(CustomerId customerId, long version, Instant at) implements LinkRequest {}
+
+    /// All administrators are to be told of a change. The mail links to the console, and needs no
+    /// token.
+    ///
+    /// @param customerId the administrator who has made the change, or whose account has caused it
+    /// @param name of that administrator
+    /// @param subjects the names of the keys, or the address of the member, that the change is
+    ///   about
+    /// @param roles those that the key or the member gets
+    /// @param formerAdministrator the member whom the change is about, if that member was an
+    ///   administrator before it. That member is told as well.
+    @WireName("SecurityChangeMade")
+    record SecurityChangeMade(
+            CustomerId customerId,
+            long version,
+            String name,
+            SecurityChange change,
+            List<String> subjects,
+            List<String> roles,
+            @Nullable CustomerId formerAdministrator,
+            Instant at)
+            implements LinkRequest {
+
+        public SecurityChangeMade {
+            subjects = List.copyOf(subjects);
+            roles = List.copyOf(roles);
+        }
+    }
 }

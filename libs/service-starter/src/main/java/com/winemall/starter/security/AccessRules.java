@@ -13,8 +13,8 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
 /// needs the access token of a member, and any other call one of the
 /// [com.winemall.settings.ServiceKeys].
 ///
-/// API keys lack the role CUSTOMER. `authenticated()` admits them, too, and is for the calls in
-/// which the controller tells staff from the owner.
+/// API keys lack the role CUSTOMER. `authenticated()` admits them, too, and is for the reading
+/// calls in which the controller tells staff from the owner.
 @FunctionalInterface
 public interface AccessRules {
 

@@ -112,7 +112,7 @@ public class SecurityAutoConfiguration {
     RoleHierarchy roleHierarchy() {
         return RoleHierarchyImpl.withDefaultRolePrefix()
                 .role(Role.ADMIN.name())
-                .implies(Role.CELLAR.name(), Role.SUPPORT.name())
+                .implies(Role.CELLAR.name(), Role.SUPPORT.name(), Role.ACCOUNTING.name())
                 .build();
     }
 

@@ -58,7 +58,8 @@ public record Caller(
         return name + " (" + id + ")";
     }
 
-    /// Whether the caller has any role beside that of a customer.
+    /// Whether the caller has any role beside that of a customer. That may be ACCOUNTING, so this
+    /// must not decide whether the caller may change something.
     public boolean isStaff() {
         return isStaff(roles);
     }
@@ -101,7 +102,7 @@ public record Caller(
         return "Bearer " + currentToken().getTokenValue();
     }
 
-    private static Jwt currentToken() {
+    static Jwt currentToken() {
         var authentication = SecurityContextHolder.getContext().getAuthentication();
         if (!(authentication instanceof JwtAuthenticationToken token)) {
             throw new ProblemException(

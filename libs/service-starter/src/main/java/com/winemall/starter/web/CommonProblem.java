@@ -6,6 +6,8 @@ public interface CommonProblem {
     Problem INVALID_REQUEST = new Problem("INVALID_REQUEST", 400, "The request is invalid");
     Problem UNAUTHENTICATED =
             new Problem("UNAUTHENTICATED", 401, "A valid access token is required");
+    Problem INSUFFICIENT_USER_AUTHENTICATION =
+            new Problem("INSUFFICIENT_USER_AUTHENTICATION", 401, "This needs a recent login");
     Problem FORBIDDEN = new Problem("FORBIDDEN", 403, "Not allowed");
     Problem EMAIL_NOT_CONFIRMED =
             new Problem("EMAIL_NOT_CONFIRMED", 403, "Your e-mail address is not confirmed");

@@ -46,7 +46,7 @@ public class Workbooks {
                 members,
                 skus,
                 request.getHeader(HttpHeaders.AUTHORIZATION),
-                caller.has(Role.SUPPORT));
+                caller.has(Role.SUPPORT) || caller.has(Role.ACCOUNTING));
     }
 
     /// Writes the sheets of a workbook.

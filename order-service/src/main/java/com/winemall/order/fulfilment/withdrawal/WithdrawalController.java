@@ -22,6 +22,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
+import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
@@ -142,7 +143,9 @@ class WithdrawalController {
                         .flatMap(order ->
                                 batches.change(
                                         order,
-                                        isOwn.or(_ -> caller.isStaff()),
+                                        isOwn.or(_ ->
+                                                caller.has(Role.CELLAR)
+                                                        || caller.has(Role.SUPPORT)),
                                         it ->
                                                 isOwn.test(it.order())
                                                         ? it.withdrawals().end(id)

@@ -105,7 +105,10 @@ class ChangedOrderController {
             return List.of();
         }
         var ids = Set.copyOf(changed);
-        Map<OrderId, Payment> paid = reader.has(Role.SUPPORT) ? payments.of(ids) : Map.of();
+        Map<OrderId, Payment> paid =
+                reader.has(Role.SUPPORT) || reader.has(Role.ACCOUNTING)
+                        ? payments.of(ids)
+                        : Map.of();
         var refunded = refunds.of(ids).stream().collect(Collectors.groupingBy(Refund::orderId));
         var reduced =
                 reductions.of(ids).stream()
@@ -129,7 +132,8 @@ class ChangedOrderController {
 
     /// The present state of an order that has changed.
     ///
-    /// @param payment only for the role SUPPORT; absent until the customer has tried to pay
+    /// @param payment only for the roles SUPPORT and ACCOUNTING; absent until the customer has
+    ///   tried to pay
     record ChangedOrder(
             OrderView order, @Nullable ChangedPayment payment, List<RefundView> refunds) {}
 

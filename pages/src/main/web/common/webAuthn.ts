@@ -1,9 +1,9 @@
 /** The two ceremonies of WebAuthn, between the shop's API and the member's device. */
 
-import type { Api } from "../../common/api";
-import type { Member } from "../../common/member";
-import { call, Refused } from "../../common/session";
-import { shop } from "../../common/shop";
+import type { Api } from "./api";
+import type { Member } from "./member";
+import { call, Refused } from "./session";
+import { shop } from "./shop";
 
 /** Browsers offer passkeys only over HTTPS and on localhost. */
 export const canUsePasskeys = () => "PublicKeyCredential" in window;

@@ -1,0 +1,41 @@
+package com.winemall.notification.staff;
+
+import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.notification.content.StaffMail.SecurityNotice;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Tells the administrators that customers transfer to another bank account.
+@Component
+class BankAccountListener extends MailListener<SettingsChanged> {
+
+    private final SecurityNotices notices;
+
+    BankAccountListener(SecurityNotices notices, MailRetention retention) {
+        super(Topics.ORDER_SETTINGS, "bank-account", retention);
+        this.notices = notices;
+    }
+
+    @Override
+    protected void handle(List<SettingsChanged> changes) {
+        for (var change : changes) {
+            var account = change.newBankAccount();
+            if (account != null) {
+                var lines = List.of(account.bank(), account.number(), account.holder());
+                notices.add(
+                        change.shop(),
+                        new SecurityNotice(
+                                SecurityChange.BANK_ACCOUNT_CHANGED,
+                                lines,
+                                List.of(),
+                                account.savedBy(),
+                                account.at()),
+                        null);
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package com.winemall.notification.staff;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.StaffMail.SecurityNotice;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.Mails;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.calls.api.AdministratorLookupApi;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.client.RestClientException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Tells all administrators of a change. Only user-service knows who they are, and a transaction
+/// must not call it, so a notice waits in a row until a timer has asked.
+@Component
+public class SecurityNotices {
+
+    private static final Logger log = LoggerFactory.getLogger(SecurityNotices.class);
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final ServiceClients clients;
+    private final Mails mails;
+    private final TransactionOperations transaction;
+    private final JdbcClient jdbc;
+
+    SecurityNotices(
+            ServiceClients clients,
+            Mails mails,
+            TransactionOperations transaction,
+            JdbcClient jdbc) {
+        this.clients = clients;
+        this.mails = mails;
+        this.transaction = transaction;
+        this.jdbc = jdbc;
+    }
+
+    /// Stores a notice in the transaction that makes the change known.
+    ///
+    /// @param about an id that makes the notice unique, together with its change and its time
+    /// @param formerAdministrator gets the notice as well
+    public void add(Object about, SecurityNotice notice, @Nullable CustomerId formerAdministrator) {
+        jdbc.sql(
+                        """
+                        insert into security_notice (cause, facts, former_administrator)
+                        values (:cause, :facts::json, :former::uuid)
+                        on conflict do nothing
+                        """)
+                .param("cause", about + "/" + notice.change() + "/" + notice.at())
+                .param("facts", JSON.writeValueAsString(notice))
+                .param("former", formerAdministrator == null ? null : formerAdministrator.value())
+                .update();
+    }
+
+    /// Several instances may do this at once, because a cause has only one mail for each addressee.
+    @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.SECONDS)
+    void writeMails() {
+        var waiting =
+                jdbc.sql("select cause, facts, former_administrator from security_notice")
+                        .query(Waiting.class)
+                        .list();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        try {
+            var administrators =
+                    clients.withServiceKey(AdministratorLookupApi.class, ShopService.USERS)
+                            .administrators();
+            waiting.forEach(it -> transaction.executeWithoutResult(_ -> write(it, administrators)));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("notices", waiting.size())
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("administrators not looked up; security notices will be retried");
+        }
+    }
+
+    private void write(Waiting waiting, List<CustomerId> administrators) {
+        var notice = JSON.readValue(waiting.facts(), SecurityNotice.class);
+        var former = Optional.ofNullable(waiting.formerAdministrator()).map(CustomerId::new);
+        mails.write(
+                Stream.concat(administrators.stream(), former.stream())
+                        .distinct()
+                        .map(Addressee.Customer::new)
+                        .map(to -> new Mail(mails.newId(), waiting.cause(), null, to, notice))
+                        .toList());
+        jdbc.sql("delete from security_notice where cause = ?").param(waiting.cause()).update();
+    }
+
+    private record Waiting(String cause, String facts, @Nullable UUID formerAdministrator) {}
+}

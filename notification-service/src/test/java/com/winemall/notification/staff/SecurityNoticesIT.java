@@ -1,0 +1,164 @@
+package com.winemall.notification.staff;
+
+import static com.winemall.notification.Neighbours.LINKS;
+import static com.winemall.notification.Neighbours.SERVICES;
+import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.Neighbours.USERS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.UserEvent.CustomerRegistered;
+import com.winemall.notification.NotificationTest;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.sending.MailSending;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.json.JsonMapper;
+
+@NotificationTest
+class SecurityNoticesIT {
+
+    private static final String WEBHOOK =
+            """
+            {"name":"Books","url":"https://books.example/hidden-path","topics":["ORDERS"],"active":false}
+            """;
+
+    private final RestTestClient http;
+    private final JdbcClient jdbc;
+    private final SecurityNotices notices;
+    private final MailSending sending;
+    private final CustomerId administrator = register("en");
+
+    SecurityNoticesIT(
+            @LocalServerPort int port,
+            JdbcClient jdbc,
+            SecurityNotices notices,
+            MailSending sending) {
+        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+        this.jdbc = jdbc;
+        this.notices = notices;
+        this.sending = sending;
+        // Notices that other tests have left must not reach this administrator.
+        notices.writeMails();
+        SERVICES.administrators = List.of(administrator);
+    }
+
+    @AfterEach
+    void reset_user_service() {
+        SERVICES.isDown = false;
+        SERVICES.administrators = List.of();
+    }
+
+    @Test
+    void a_notice_outlasts_an_outage_and_reaches_each_administrator_and_the_removed_one_once() {
+        var removed = register("ko");
+        var change =
+                new SecurityChangeMade(
+                        administrator,
+                        1,
+                        "Kim",
+                        SecurityChange.ROLE_CHANGED,
+                        List.of("lee@example.com"),
+                        List.of("ACCOUNTING"),
+                        removed,
+                        TestClock.now());
+        SERVICES.isDown = true;
+        LINKS.send(change);
+        await().until(() -> waiting() == 1);
+        notices.writeMails();
+        assertThat(waiting()).isOne();
+
+        SERVICES.isDown = false;
+        assertThat(awaitMails(administrator, 1).getFirst())
+                .contains("was given another role", "lee@example.com", "Role: Accounting", "Kim");
+        assertThat(awaitMails(removed, 1).getFirst()).contains("역할: 회계");
+
+        LINKS.send(change);
+        LINKS.send(
+                new SecurityChangeMade(
+                        administrator,
+                        1,
+                        "Kim",
+                        SecurityChange.KEYS_KEPT,
+                        List.of("Till 1", "Till 2"),
+                        List.of(),
+                        null,
+                        TestClock.now()));
+        assertThat(awaitMails(administrator, 2).getLast()).containsPattern("Till 1\\s+Till 2");
+    }
+
+    @Test
+    void a_webhook_and_its_secret_need_a_recent_login_and_the_notice_has_only_the_host() {
+        var recent = TestTokens.admin(administrator);
+        var old = TestTokens.adminWithOldLogin(administrator);
+        call(HttpMethod.POST, "/api/webhooks", old, 401);
+        var added = call(HttpMethod.POST, "/api/webhooks", recent, 201);
+        var path = "/api/webhooks/" + JsonMapper.shared().readTree(added).get("id").asString();
+
+        call(HttpMethod.PUT, path, old, 401);
+        call(HttpMethod.POST, path + "/secret", old, 401);
+        call(HttpMethod.PUT, path, recent, 200);
+        call(HttpMethod.POST, path + "/secret", recent, 200);
+        call(HttpMethod.DELETE, path, old, 204);
+
+        assertThat(awaitMails(administrator, 3))
+                .allSatisfy(text ->
+                        assertThat(text)
+                                .contains("Books", "books.example")
+                                .doesNotContain("hidden-path"))
+                .satisfiesExactlyInAnyOrder(
+                        text -> assertThat(text).contains("A webhook was added."),
+                        text -> assertThat(text).contains("A webhook was changed."),
+                        text -> assertThat(text).contains("The secret of a webhook was replaced."));
+    }
+
+    private String call(HttpMethod method, String path, String token, int status) {
+        return http.method(method)
+                .uri(path)
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + token)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(WEBHOOK)
+                .exchange()
+                .expectStatus()
+                .isEqualTo(status)
+                .expectBody(String.class)
+                .returnResult()
+                .getResponseBody();
+    }
+
+    private static CustomerId register(String locale) {
+        var id = SomeMails.newCustomer();
+        var confirmed = new Membership(List.of(), false, false, null);
+        USERS.send(
+                new CustomerRegistered(
+                        id, 1, id + "@example.com", "Jane", locale, TestClock.now(), confirmed));
+        return id;
+    }
+
+    private List<String> awaitMails(CustomerId to, int count) {
+        return sending.await()
+                .until(
+                        () ->
+                                SES.mailsTo(to + "@example.com").stream()
+                                        .map(mail -> mail.text())
+                                        .toList(),
+                        texts -> texts.size() == count);
+    }
+
+    private int waiting() {
+        return jdbc.sql("select count(*) from security_notice").query(Integer.class).single();
+    }
+}

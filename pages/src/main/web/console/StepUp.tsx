@@ -1,0 +1,85 @@
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { CurrentPassword } from "../common/CurrentPassword";
+import { Failure } from "../common/Failure";
+import { fieldsOf } from "../common/Field";
+import { remember, type Member } from "../common/member";
+import { Code } from "../common/SecondFactor";
+import { call, get, stepUp } from "../common/session";
+import { useAction } from "../common/useAction";
+import { useLoaded } from "../common/useLoaded";
+import { askForPasskey, canUsePasskeys } from "../common/webAuthn";
+import { passkeyTexts } from "../messages/later";
+import { text } from "./text";
+
+type Props = { of: Member; needsCode: boolean };
+
+type Answer = (hasLoggedIn: boolean) => void;
+
+/** Asks for a new login when the API demands one. The refused requests are then sent again. */
+export function StepUp(props: Props) {
+  const [waiting, setWaiting] = useState<Answer[]>([]);
+  stepUp.ask = () => new Promise((answer) => setWaiting((earlier) => [...earlier, answer]));
+  const answerAll: Answer = (hasLoggedIn) => {
+    setWaiting([]);
+    waiting.forEach((answer) => answer(hasLoggedIn));
+  };
+  return waiting.length > 0 ? <LoginDialog {...props} onClose={answerAll} /> : null;
+}
+
+function LoginDialog({ of: member, needsCode, onClose }: Props & { onClose: Answer }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const id = useId();
+  const { isBusy, problem, run } = useAction();
+  const passkeys = useLoaded(canUsePasskeys() ? "/api/users/me/passkeys" : undefined).data;
+  useEffect(() => dialog.current!.showModal(), []);
+  const logInWithPassword = (event: SubmitEvent) => {
+    const body = fieldsOf<"email" | "password" | "code">(event);
+    void run(async () => {
+      await call("POST", "/api/session", { body });
+      dialog.current!.close("loggedIn");
+    });
+  };
+  const logInWithPasskey = async () => {
+    await call("POST", "/api/session/passkey", { body: await askForPasskey() });
+    const owner = await get("/api/users/me");
+    if (owner.id === member.id) return dialog.current!.close("loggedIn");
+    // The device has offered the passkey of another account, which has not asked for the change.
+    remember(owner);
+    location.reload();
+  };
+  return (
+    <dialog
+      ref={dialog}
+      aria-labelledby={id}
+      onClose={() => onClose(dialog.current!.returnValue === "loggedIn")}
+    >
+      <form class="stack" onSubmit={logInWithPassword}>
+        <h2 id={id}>{text.stepUp.title}</h2>
+        <p>{text.stepUp.detail}</p>
+        {/* Password managers choose the account by this field. */}
+        <input name="email" autocomplete="username" value={member.email} hidden />
+        <CurrentPassword name="password" />
+        {needsCode && <Code />}
+        <Failure of={problem} />
+        <div class="row">
+          <button class="button primary" aria-disabled={isBusy}>
+            {text.stepUp.confirm}
+          </button>
+          {!!passkeys?.length && (
+            <button
+              class="button"
+              type="button"
+              aria-disabled={isBusy}
+              onClick={() => void run(logInWithPasskey)}
+            >
+              {passkeyTexts.use}
+            </button>
+          )}
+          <button class="link" type="button" onClick={() => dialog.current!.close()}>
+            {text.closeDialog}
+          </button>
+        </div>
+      </form>
+    </dialog>
+  );
+}

@@ -1,0 +1,45 @@
+package com.winemall.user.member;
+
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.session.Sessions;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.stereotype.Component;
+
+/// Makes sure that the caller is the member, and has not only found the member logged in.
+@Component
+public class Reauthentication {
+
+    private final Members members;
+    private final PasswordVerifier verifier;
+    private final Clock clock;
+
+    Reauthentication(Members members, PasswordVerifier verifier, Clock clock) {
+        this.members = members;
+        this.verifier = verifier;
+        this.clock = clock;
+    }
+
+    /// Returns the member, who has to send the password. A member without one has to have just
+    /// logged in at a provider.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST`, `BAD_CREDENTIALS`, `LOGIN_LOCKED` or
+    ///   `FRESH_LOGIN_REQUIRED`
+    public Member require(
+            Caller caller, Jwt token, @Nullable Secret password, HttpServletRequest request) {
+        if (password != null) {
+            return verifier.verify(caller, password, request).member();
+        }
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        if (member.hasPassword()) {
+            throw ProblemException.invalid("password", "must not be null");
+        }
+        FreshLoginRequired.check(
+                token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM), clock.instant());
+        return member;
+    }
+}

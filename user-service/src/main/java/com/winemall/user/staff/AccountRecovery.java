@@ -1,0 +1,47 @@
+package com.winemall.user.staff;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.tokens.Role;
+import com.winemall.user.apikey.ApiKeys;
+import com.winemall.user.member.LeaveListener;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Closes the ways into the shop that an intruder may have opened with an administrator's account
+/// (ADR 98). The shop cannot tell a recovery from a routine change, so each new password, reset of
+/// the second factor and loss of the role counts as one.
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+public class AccountRecovery implements LeaveListener {
+
+    private final Members members;
+    private final ApiKeys keys;
+    private final JdbcClient jdbc;
+
+    AccountRecovery(Members members, ApiKeys keys, JdbcClient jdbc) {
+        this.members = members;
+        this.keys = keys;
+        this.jdbc = jdbc;
+    }
+
+    /// Ends the open invitations and the recent API keys of an administrator.
+    ///
+    /// @param member locked, and not changed yet
+    public void recover(Member member) {
+        if (member.role() == Role.ADMIN) {
+            jdbc.sql("delete from staff_invitation where invited_by = :administrator")
+                    .param("administrator", member.id().value())
+                    .update();
+            keys.revokeRecentOf(member);
+        }
+    }
+
+    @Override
+    public void leaving(CustomerId member) {
+        members.findOneById(member.value()).ifPresent(this::recover);
+    }
+}

@@ -1,0 +1,25 @@
+package com.winemall.user.staff;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.calls.api.AdministratorLookupApi;
+import com.winemall.tokens.Role;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import java.util.List;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Tells notification-service who gets the security notices. No route leads here from outside.
+@RestController
+class AdministratorLookupController implements AdministratorLookupApi {
+
+    private final Members members;
+
+    AdministratorLookupController(Members members) {
+        this.members = members;
+    }
+
+    @Override
+    public List<CustomerId> administrators() {
+        return members.findByRole(Role.ADMIN).stream().map(Member::id).toList();
+    }
+}
