@@ -35,6 +35,8 @@ class CounterKillIT {
                     MALL.starting().start(List.of(part));
                 };
         var report = new StringWriter();
+        // The till's key needs a recent login.
+        MALL.logIn();
 
         boolean allHold =
                 new CounterDemo(MALL.client(), MALL.admin(), crash, new PrintWriter(report)).run();
