@@ -57,9 +57,10 @@ class JdbcBuyers implements Buyers {
         return jdbc.sql(
                         """
                         select exists (select from account_block
-                                       where customer_id = ? and (ended_at is null or ended_at >= ?))
+                                       where customer_id = :id and (ended_at is null or ended_at >= :time))
                         """)
-                .params(customer.value(), utc(time))
+                .param("id", customer.value())
+                .param("time", utc(time))
                 .query(Boolean.class)
                 .single();
     }
