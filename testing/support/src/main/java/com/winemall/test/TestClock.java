@@ -46,8 +46,13 @@ public final class TestClock extends Clock {
             throw new IllegalArgumentException(
                     "The running clock cannot go back by " + by.negated());
         }
-        advanced.accumulateAndGet(by, Duration::plus);
+        advanced.accumulateAndGet(equals(RUNNING) ? inWholeMicros(by) : by, Duration::plus);
         schedulers.forEach(scheduler -> scheduler.runDueTimers(by));
+    }
+
+    /// Rounds up. A finer time would come back changed from PostgreSQL, in all later tests.
+    private static Duration inWholeMicros(Duration duration) {
+        return duration.plusNanos(999).truncatedTo(ChronoUnit.MICROS);
     }
 
     /// Like [#advance], up to a time. If that time has passed, the clock stays as it is.
