@@ -262,7 +262,10 @@ test.each([
     ],
   ],
   ["CLOSED", [...lapsed, ended(END), ["SHELVED", "red", null, 2]]],
-  ["LAPSED", [...ordered, ended(END), ["LAPSED", "red", 1, 2, { at: END }], ["SHELVED", "red", null, 2]]],
+  [
+    "LAPSED",
+    [...ordered, ended(END), ["LAPSED", "red", 1, 2, { at: END }], ["SHELVED", "red", null, 2]],
+  ],
   [
     "CLOSED",
     [

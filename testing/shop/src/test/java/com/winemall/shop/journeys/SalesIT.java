@@ -10,6 +10,7 @@ import com.winemall.shop.Order;
 import com.winemall.shop.Sale;
 import com.winemall.shop.Shopper;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
@@ -141,13 +142,13 @@ class SalesIT extends Journey {
                 entrants.stream()
                         .collect(Collectors.toMap(it -> outcomeOf(it.entryIn(ballot)), it -> it));
         var winner = byOutcome.get("ADMITTED");
-        var deadline = awaitAdmission(winner, ballot).awaitStatus("NOTPAYED").paymentDueAt();
+        var unpaid = awaitAdmission(winner, ballot).awaitStatus("NOTPAYED");
         var winnerId = winner.login().get("/api/users/me").body().get("id").asString();
 
         merchant.login()
                 .put("/api/users/" + winnerId + "/block", Map.of("reason", "A friend is next"))
                 .expect(204);
-        shop.advanceClockTo(deadline.plusSeconds(30));
+        letLapse(unpaid);
 
         awaitAdmission(byOutcome.get("WAITING"), ballot).pay();
         assertThat(merchant.read(ballot.path() + "/outcomes").asString())
@@ -172,6 +173,19 @@ class SalesIT extends Journey {
         shop.advanceClockTo(allocation.endsAt());
 
         merchant.awaitStock(wine, available(1));
+    }
+
+    /// The deadline of a winner moves once more when the mail about the win has been sent.
+    private void letLapse(Order order) {
+        eventually()
+                .until(() -> {
+                    var seen = merchant.read(order.path());
+                    if (seen.get("status").asString().equals("NOTPAYED")) {
+                        shop.advanceClockTo(
+                                Instant.parse(seen.get("paymentDueAt").asString()).plusSeconds(30));
+                    }
+                    return seen.get("status").asString().equals("TIMEOUT");
+                });
     }
 
     private void awaitDraw(Sale ballot) {
