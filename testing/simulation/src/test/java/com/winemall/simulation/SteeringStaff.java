@@ -63,13 +63,15 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
     private SalePlan changed(SalePlan it, int term, int by) {
         var window = it.paymentWindow() == null ? orders.reservationWindow() : it.paymentWindow();
         var ballot = BallotTerms.of(sale.offer());
+        var end = it.endsAt().plusSeconds(by * 15L);
         return new SalePlan(
                 it.name(),
                 it.productId(),
                 term == 0 ? Math.max(1, it.quantity() + by) : it.quantity(),
                 it.price(),
                 it.startsAt(),
-                term == 1 ? it.endsAt().plusSeconds(by * 15L) : it.endsAt(),
+                // `BallotForm` refuses an end before the draw.
+                term == 1 && end.isAfter(ballot.drawAt()) ? end : it.endsAt(),
                 it.perCustomer(),
                 it.waitingLine(),
                 it.arrivalsPerSecond(),
