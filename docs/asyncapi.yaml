@@ -750,6 +750,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderPlaced
         type: object
         required:
           - orderId
@@ -796,6 +797,7 @@ components:
             type: string
             format: date-time
           delivery:
+            title: DeliveryRate
             allOf:
               - $ref: "#/components/schemas/DeliveryRate"
             description: "the rate, fixed when the order is placed; absent if it is not sent, or free"
@@ -883,6 +885,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PaymentExtended
         type: object
         required:
           - orderId
@@ -928,6 +931,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PaymentPageOpened
         type: object
         required:
           - orderId
@@ -972,6 +976,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: WayToPayChosen
         type: object
         required:
           - orderId
@@ -1054,6 +1059,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: MoneyRecorded
         type: object
         required:
           - orderId
@@ -1122,6 +1128,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PaymentAuthorized
         type: object
         required:
           - orderId
@@ -1160,6 +1167,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderPaid
         type: object
         required:
           - orderId
@@ -1298,6 +1306,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PaymentTimedOut
         type: object
         required:
           - orderId
@@ -1336,6 +1345,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderCancelRequested
         type: object
         required:
           - orderId
@@ -1349,6 +1359,7 @@ components:
             type: integer
             format: int64
           reason:
+            title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
             description: "CUSTOMER_REQUEST, OPERATOR or OVERDUE"
@@ -1402,6 +1413,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderReduced
         type: object
         required:
           - orderId
@@ -1526,6 +1538,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AddressChanged
         type: object
         required:
           - orderId
@@ -1578,6 +1591,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderShipped
         type: object
         required:
           - orderId
@@ -1694,6 +1708,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ShipmentWithdrawn
         type: object
         required:
           - orderId
@@ -1736,6 +1751,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderDelivered
         type: object
         required:
           - orderId
@@ -1778,6 +1794,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: DeliveryWithdrawn
         type: object
         required:
           - orderId
@@ -1820,6 +1837,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StoreMoved
         type: object
         required:
           - orderId
@@ -1877,6 +1895,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReadinessWithdrawn
         type: object
         required:
           - orderId
@@ -1919,6 +1938,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderAddedToBox
         type: object
         required:
           - orderId
@@ -1935,6 +1955,7 @@ components:
           customerId:
             $ref: "#/components/schemas/CustomerId"
           boxId:
+            title: OrderId
             allOf:
               - $ref: "#/components/schemas/OrderId"
             description: the order with which the box began
@@ -1967,6 +1988,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: WithdrawalRequested
         type: object
         required:
           - orderId
@@ -1988,6 +2010,7 @@ components:
             type: string
             format: date-time
           reason:
+            title: ReturnReason
             allOf:
               - $ref: "#/components/schemas/ReturnReason"
             description: absent counts as a change of mind
@@ -2035,6 +2058,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: WithdrawalEnded
         type: object
         required:
           - orderId
@@ -2108,6 +2132,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderReady
         type: object
         required:
           - orderId
@@ -2202,6 +2227,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderCollected
         type: object
         required:
           - orderId
@@ -2244,6 +2270,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderRefunded
         type: object
         required:
           - orderId
@@ -2422,6 +2449,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: RefundFailed
         type: object
         required:
           - orderId
@@ -2476,6 +2504,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PaymentDisputed
         type: object
         required:
           - orderId
@@ -2537,6 +2566,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PaymentChargedBack
         type: object
         required:
           - orderId
@@ -2586,6 +2616,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: EntryDecided
         type: object
         required:
           - saleId
@@ -2642,6 +2673,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: SaleCalledOff
         type: object
         required:
           - saleId
@@ -2707,6 +2739,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: QueueJoined
         type: object
         required:
           - saleId
@@ -2772,6 +2805,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: QueueClosed
         type: object
         required:
           - saleId
@@ -2830,6 +2864,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllocationOffered
         type: object
         required:
           - saleId
@@ -2944,6 +2979,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllocationEnding
         type: object
         required:
           - saleId
@@ -3038,6 +3074,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllocationWithdrawn
         type: object
         required:
           - saleId
@@ -3096,6 +3133,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotEntered
         type: object
         required:
           - saleId
@@ -3171,6 +3209,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotEntryWithdrawn
         type: object
         required:
           - saleId
@@ -3218,6 +3257,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotListed
         type: object
         required:
           - saleId
@@ -3280,6 +3320,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotLost
         type: object
         required:
           - saleId
@@ -3352,6 +3393,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotWinReduced
         type: object
         required:
           - saleId
@@ -3424,6 +3466,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotEntryExcluded
         type: object
         required:
           - saleId
@@ -3482,6 +3525,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: BallotEntryReadmitted
         type: object
         required:
           - saleId
@@ -3529,6 +3573,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: WishNotGranted
         type: object
         required:
           - saleId
@@ -3587,6 +3632,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: SettingsChanged
         type: object
         required:
           - shop
@@ -3603,6 +3649,7 @@ components:
             type: string
             description: "the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a consumer also stores the fields that only newer versions know."
           newBankAccount:
+            title: NewBankAccount
             allOf:
               - $ref: "#/components/schemas/NewBankAccount"
             description: present only in the first message about the change that has saved it
@@ -3641,6 +3688,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderCompleted
         type: object
         required:
           - orderId
@@ -3665,6 +3713,7 @@ components:
             items:
               $ref: "#/components/schemas/PricedLine"
           couponCode:
+            title: CouponCode
             allOf:
               - $ref: "#/components/schemas/CouponCode"
             description: the code in the order; without a discount if the coupon was no longer valid when the order left the queue
@@ -3691,6 +3740,7 @@ components:
             format: int64
             description: "the subtotal that the redeemed coupon demands, in minor units; absent if there is none"
           saleId:
+            title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
             description: the sale that the order comes from; absent for the shelf
@@ -3784,6 +3834,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderAwaitingStock
         type: object
         required:
           - orderId
@@ -3852,6 +3903,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderStockCommitted
         type: object
         required:
           - orderId
@@ -3889,6 +3941,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderStockReduced
         type: object
         required:
           - orderId
@@ -3933,6 +3986,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: OrderCanceled
         type: object
         required:
           - orderId
@@ -3957,6 +4011,7 @@ components:
               $ref: "#/components/schemas/Shortage"
             description: "the lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND"
           couponProblem:
+            title: CouponProblem
             allOf:
               - $ref: "#/components/schemas/CouponProblem"
             description: for COUPON_REJECTED
@@ -4035,6 +4090,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockEarmarked
         type: object
         required:
           - commandId
@@ -4072,6 +4128,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockAllotted
         type: object
         required:
           - commandId
@@ -4092,6 +4149,7 @@ components:
             format: int64
             description: of one unit in minor units
           wine:
+            title: LocalizedText
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
             description: its title; absent only if the reply is repeated after the sale has ended and its wine was deleted
@@ -4134,6 +4192,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllotmentReduced
         type: object
         required:
           - commandId
@@ -4172,6 +4231,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: EarmarkTaken
         type: object
         required:
           - commandId
@@ -4216,6 +4276,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllotmentTaken
         type: object
         required:
           - commandId
@@ -4254,6 +4315,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllotmentRejected
         type: object
         required:
           - commandId
@@ -4296,6 +4358,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllotmentReturned
         type: object
         required:
           - commandId
@@ -4343,6 +4406,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: HoldExtended
         type: object
         required:
           - commandId
@@ -4381,6 +4445,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: HoldNotExtended
         type: object
         required:
           - commandId
@@ -4413,6 +4478,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ShortageChanged
         type: object
         required:
           - commandId
@@ -4459,6 +4525,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: WinnerTold
         type: object
         required:
           - commandId
@@ -4496,6 +4563,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReserveStock
         type: object
         required:
           - commandId
@@ -4581,6 +4649,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CommitStock
         type: object
         required:
           - commandId
@@ -4623,6 +4692,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReduceStock
         type: object
         required:
           - commandId
@@ -4674,6 +4744,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReleaseStock
         type: object
         required:
           - commandId
@@ -4724,6 +4795,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReturnStock
         type: object
         required:
           - commandId
@@ -4783,6 +4855,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: EarmarkStock
         type: object
         required:
           - commandId
@@ -4805,6 +4878,7 @@ components:
             type: integer
             format: int32
           offerId:
+            title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
             description: the offer that the sale is an item of; absent if that is `saleId`
@@ -4842,6 +4916,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AllotStock
         type: object
         required:
           - commandId
@@ -4864,6 +4939,7 @@ components:
             format: int64
             description: of one unit in minor units; the list price if absent
           offerId:
+            title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
             description: the offer that the sale is an item of; absent if that is `saleId`
@@ -4907,6 +4983,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReduceAllotment
         type: object
         required:
           - commandId
@@ -4961,6 +5038,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PromiseAllotment
         type: object
         required:
           - commandId
@@ -5005,6 +5083,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReturnAllotment
         type: object
         required:
           - commandId
@@ -5015,6 +5094,7 @@ components:
           saleId:
             $ref: "#/components/schemas/SaleId"
           heir:
+            title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
             description: "another sale that gets them instead, if it is planned or open with this product"
@@ -5055,6 +5135,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ExtendHold
         type: object
         required:
           - commandId
@@ -5119,6 +5200,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PackSizeChanged
         type: object
         required:
           - productId
@@ -5158,6 +5240,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockDepleted
         type: object
         required:
           - productId
@@ -5200,6 +5283,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockReplenished
         type: object
         required:
           - productId
@@ -5258,6 +5342,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReplenishmentFailed
         type: object
         required:
           - productId
@@ -5345,6 +5430,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AdSuspensionRequested
         type: object
         required:
           - productId
@@ -5401,6 +5487,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AdResumptionRequested
         type: object
         required:
           - productId
@@ -5457,6 +5544,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: RequestReplenishment
         type: object
         required:
           - replenishmentId
@@ -5499,6 +5587,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CheckCoupon
         type: object
         required:
           - commandId
@@ -5539,6 +5628,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: RedeemCoupon
         type: object
         required:
           - commandId
@@ -5585,6 +5675,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: ReturnCoupon
         type: object
         required:
           - commandId
@@ -5621,6 +5712,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponAssigned
         type: object
         required:
           - campaignId
@@ -5680,6 +5772,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponQueued
         type: object
         required:
           - campaignId
@@ -5739,6 +5832,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponQueueLeft
         type: object
         required:
           - campaignId
@@ -5790,6 +5884,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockReserved
         type: object
         required:
           - commandId
@@ -5849,6 +5944,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockRejected
         type: object
         required:
           - commandId
@@ -5861,6 +5957,7 @@ components:
           orderId:
             $ref: "#/components/schemas/OrderId"
           reason:
+            title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
             description: "STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE, or OVERDUE if the order was already released"
@@ -5920,6 +6017,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockAwaited
         type: object
         required:
           - commandId
@@ -5982,6 +6080,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockCommitted
         type: object
         required:
           - commandId
@@ -6014,6 +6113,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockReduced
         type: object
         required:
           - commandId
@@ -6052,6 +6152,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockLost
         type: object
         required:
           - commandId
@@ -6084,6 +6185,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockTaken
         type: object
         required:
           - commandId
@@ -6116,6 +6218,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockReleased
         type: object
         required:
           - commandId
@@ -6148,6 +6251,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StockReturned
         type: object
         required:
           - commandId
@@ -6180,6 +6284,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponChecked
         type: object
         required:
           - commandId
@@ -6212,6 +6317,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponRedeemed
         type: object
         required:
           - commandId
@@ -6260,6 +6366,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponRejected
         type: object
         required:
           - commandId
@@ -6296,6 +6403,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CouponReturned
         type: object
         required:
           - commandId
@@ -6328,6 +6436,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CustomerRegistered
         type: object
         required:
           - customerId
@@ -6392,6 +6501,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CustomerChanged
         type: object
         required:
           - customerId
@@ -6475,6 +6585,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CustomerBecameVip
         type: object
         required:
           - customerId
@@ -6517,6 +6628,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: CustomerLeft
         type: object
         required:
           - customerId
@@ -6532,6 +6644,7 @@ components:
             type: string
             format: date-time
           contact:
+            title: Contact
             allOf:
               - $ref: "#/components/schemas/Contact"
             description: may be kept only while the shop owes the customer money or wine; absent if a repair repeats the event after the account is gone
@@ -6568,6 +6681,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: EmailConfirmationRequested
         type: object
         required:
           - customerId
@@ -6632,6 +6746,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PasswordResetRequested
         type: object
         required:
           - customerId
@@ -6683,6 +6798,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: AccountClaimRequested
         type: object
         required:
           - customerId
@@ -6739,6 +6855,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: StaffInvited
         type: object
         required:
           - customerId
@@ -6790,6 +6907,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: PasskeyAdded
         type: object
         required:
           - customerId
@@ -6828,6 +6946,7 @@ components:
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
+        title: SecurityChangeMade
         type: object
         required:
           - customerId
@@ -6839,6 +6958,7 @@ components:
           - at
         properties:
           customerId:
+            title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
             description: "the administrator who has made the change, or whose account has caused it"
@@ -6861,6 +6981,7 @@ components:
               type: string
             description: those that the key or the member gets
           formerAdministrator:
+            title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
             description: "the member whom the change is about, if that member was an administrator before it. That member is told as well."
@@ -6930,6 +7051,7 @@ components:
             format: date-time
             description: When the record became a dead letter.
       payload:
+        title: DeadLetter
         description: The original value.
   messageTraits:
     cloudEvent:
@@ -6970,6 +7092,7 @@ components:
             description: The W3C trace context.
   schemas:
     AdvertisingDecision:
+      title: AdvertisingDecision
       type: object
       required:
         - agreed
@@ -6991,10 +7114,12 @@ components:
           description: "for the link `/api/advertising/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
       description: A member's latest decision about advertising by e-mail.
     CampaignId:
+      title: CampaignId
       type: string
       format: uuid
       description: Identifies a coupon campaign.
     CancelReason:
+      title: CancelReason
       type: string
       enum:
         - STOCK_OUT
@@ -7010,9 +7135,11 @@ components:
         - SOLD_AT_COUNTER
       description: Why an order was cancelled. Also shown in the customer's order.
     CommandId:
+      title: CommandId
       type: string
       description: "Identifies a command. A repeated command has the same id, and the reply contains it."
     Contact:
+      title: Contact
       type: object
       required:
         - email
@@ -7028,9 +7155,11 @@ components:
           description: a code such as `ko` or `en`
       description: How staff can reach a person who no longer has an account.
     CouponCode:
+      title: CouponCode
       type: string
       description: The code of a coupon. Only the member who received the coupon can use it.
     CouponProblem:
+      title: CouponProblem
       type: string
       enum:
         - UNKNOWN
@@ -7041,14 +7170,17 @@ components:
         - BELOW_MINIMUM
       description: Why a coupon was rejected.
     CustomerGroupId:
+      title: CustomerGroupId
       type: string
       format: uuid
       description: Identifies one of the merchant's groups of customers.
     CustomerId:
+      title: CustomerId
       type: string
       format: uuid
       description: "Identifies a member. Not an e-mail address, because those change."
     DeliveryPrice:
+      title: DeliveryPrice
       type: object
       required:
         - cost
@@ -7063,6 +7195,7 @@ components:
           description: in minor units
       description: The price of one parcel.
     DeliveryRate:
+      title: DeliveryRate
       type: object
       required:
         - prices
@@ -7081,6 +7214,7 @@ components:
           description: "the price of the wines, in minor units and before a coupon, from which delivery is free"
       description: "What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
     EnteredItem:
+      title: EnteredItem
       type: object
       required:
         - quantity
@@ -7096,6 +7230,7 @@ components:
           description: the bottles in one unit; absent for single bottles
       description: What an entry asks of one wine of a ballot.
     Kind:
+      title: Kind
       type: string
       enum:
         - RECEIVED
@@ -7103,6 +7238,7 @@ components:
         - WITHDRAWN
       description: What staff have done in the account of the order.
     LocalizedText:
+      title: LocalizedText
       type: object
       required:
         - en
@@ -7113,6 +7249,7 @@ components:
         type: string
       description: "A text by the codes of its languages. It always has `en`, which is shown to the readers of a language that it lacks."
     Membership:
+      title: Membership
       type: object
       required:
         - groups
@@ -7131,6 +7268,7 @@ components:
           type: boolean
           description: true if the member signed up with the address and has not confirmed it
         advertising:
+          title: AdvertisingDecision
           allOf:
             - $ref: "#/components/schemas/AdvertisingDecision"
           description: "absent if the member has not decided, or has yet to confirm their address"
@@ -7142,6 +7280,7 @@ components:
           description: true if staff have blocked the account; else absent
       description: "What decides which mails a member gets, and whether the member can log in."
     NewBankAccount:
+      title: NewBankAccount
       type: object
       required:
         - bank
@@ -7164,6 +7303,7 @@ components:
           format: date-time
       description: The account to which customers transfer from now on.
     OfferedShare:
+      title: OfferedShare
       type: object
       required:
         - productId
@@ -7192,10 +7332,12 @@ components:
           description: "the millilitres in one unit, for the price per litre"
       description: A customer's share of one wine of an allocation.
     OrderId:
+      title: OrderId
       type: string
       format: uuid
       description: Identifies an order and its saga.
     OrderLine:
+      title: OrderLine
       type: object
       required:
         - productId
@@ -7211,11 +7353,13 @@ components:
           format: int64
           description: "agreed with the customer, in minor units; absent for the list price"
         itemId:
+          title: SaleId
           allOf:
             - $ref: "#/components/schemas/SaleId"
           description: the item of an offer from whose allotment it draws; absent for the order's `saleId`
       description: A quantity of one wine.
     Parcel:
+      title: Parcel
       type: object
       required:
         - trackingNumber
@@ -7227,6 +7371,7 @@ components:
           description: the carrier's page about it; absent if the shop does not know the carrier
       description: One parcel of a shipment.
     PricedLine:
+      title: PricedLine
       type: object
       required:
         - productId
@@ -7251,10 +7396,12 @@ components:
           description: the bottles in one unit; absent for single bottles
       description: An order line with the title and price that the wine had when its stock was reserved.
     ProductId:
+      title: ProductId
       type: string
       format: uuid
       description: Identifies a wine.
     Purchase:
+      title: Purchase
       type: object
       required:
         - lines
@@ -7275,6 +7422,7 @@ components:
           format: int64
           description: "in minor units, as it was charged; absent if none was"
         storeName:
+          title: LocalizedText
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
           description: "where it is collected; absent if it is sent, or staff decide"
@@ -7290,6 +7438,7 @@ components:
           type: string
           description: "on one line, without name and phone; absent unless it is sent"
         replaces:
+          title: OrderId
           allOf:
             - $ref: "#/components/schemas/OrderId"
           description: the order whose bottles this one replaces at no charge; else absent
@@ -7298,11 +7447,13 @@ components:
           format: int32
           description: "for how many days the wine can be returned, as agreed when it was ordered"
         vat:
+          title: PurchaseVat
           allOf:
             - $ref: "#/components/schemas/PurchaseVat"
           description: absent if the merchant had named no rate when it was ordered
       description: "What a customer bought and how it reaches them, for the contract that they get by mail."
     PurchaseVat:
+      title: PurchaseVat
       type: object
       required:
         - percent
@@ -7317,6 +7468,7 @@ components:
           description: in minor units
       description: The tax that the total of a purchase includes.
     ReducedLine:
+      title: ReducedLine
       type: object
       required:
         - productId
@@ -7339,10 +7491,12 @@ components:
           description: "as in [PricedLine]"
       description: "What an order has left of one wine after a part was cancelled or refunded. The quantity only ever falls, and so does its sum with the units that are written off. An old message thus cannot undo a newer one."
     ReplenishmentId:
+      title: ReplenishmentId
       type: string
       format: uuid
       description: Identifies a request to the factory.
     ReturnReason:
+      title: ReturnReason
       type: string
       enum:
         - CHANGED_MIND
@@ -7351,10 +7505,12 @@ components:
         - WRONG_WINE
       description: Why a customer gives bottles back.
     SaleId:
+      title: SaleId
       type: string
       format: uuid
       description: "Identifies a sale, which is a release, an allocation or a ballot."
     SecurityChange:
+      title: SecurityChange
       type: string
       enum:
         - KEY_CREATED
@@ -7370,6 +7526,7 @@ components:
         - BANK_ACCOUNT_CHANGED
       description: A change of who can reach the shop or gets its money. All administrators are told of each.
     Shortage:
+      title: Shortage
       type: object
       required:
         - productId
@@ -7379,6 +7536,7 @@ components:
         productId:
           $ref: "#/components/schemas/ProductId"
         title:
+          title: LocalizedText
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
           description: absent if the product does not exist
@@ -7391,6 +7549,7 @@ components:
           description: units that were for sale at that moment
       description: An order line that could not be reserved.
     WayToPay:
+      title: WayToPay
       type: string
       enum:
         - PROVIDER
@@ -7398,6 +7557,7 @@ components:
         - TRANSFER
       description: How the money of an order reaches the merchant.
     WhenOutOfStock:
+      title: WhenOutOfStock
       type: string
       enum:
         - CANCEL

@@ -52,7 +52,7 @@ final class AsyncApi {
         return YAML.writeValueAsString(document());
     }
 
-    private static ObjectNode document() {
+    static ObjectNode document() {
         var document = JSON.createObjectNode().put("asyncapi", "3.0.0");
         document.putObject("info")
                 .put("title", "WineMall")
@@ -131,7 +131,7 @@ final class AsyncApi {
         var headers = message.putObject("headers").put("type", "object");
         headers.putObject("properties").putObject("ce_type").put("const", name);
         message.putArray("traits").add(Schemas.reference("components/messageTraits", "cloudEvent"));
-        message.set("payload", Schemas.ofRecord(type));
+        message.set("payload", Schemas.ofPayload(type));
         kafka(message)
                 .putObject("key")
                 .put("type", "string")
@@ -205,7 +205,7 @@ final class AsyncApi {
                       "dlt_at": {"type": "string", "format": "date-time", "description": "When the record became a dead letter."}
                     }
                   },
-                  "payload": {"description": "The original value."}
+                  "payload": {"title": "DeadLetter", "description": "The original value."}
                 }
                 """);
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,29 @@ class AsyncApiTest {
         assertThat(Files.readString(DOCUMENT, UTF_8))
                 .as("docs/asyncapi.yaml is outdated; create it again: %s", HOW_TO_WRITE)
                 .isEqualTo(expected);
+    }
+
+    /// Modelina calls the class of a schema without a title `AnonymousSchema_1`, and writes only
+    /// one class for two schemas with the same title.
+    @Test
+    void each_payload_and_each_type_inside_one_has_a_title_of_its_own() {
+        var components = AsyncApi.document().get("components");
+        var payloads = components.get("messages").valueStream().map(it -> it.get("payload"));
+
+        assertThat(Stream.concat(payloads, components.get("schemas").valueStream()))
+                .map(schema -> schema.path("title").asString(""))
+                .contains("OrderPlaced", "LocalizedText")
+                .doesNotContain("")
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_described_reference_has_the_name_of_its_target_as_title() {
+        assertThat(AsyncApi.document().findParents("allOf"))
+                .isNotEmpty()
+                .allSatisfy(wrapper ->
+                        assertThat(wrapper.at("/allOf/0/$ref").asString())
+                                .endsWith("/" + wrapper.path("title").asString("")));
     }
 
     @Test

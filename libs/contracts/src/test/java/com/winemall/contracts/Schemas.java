@@ -34,8 +34,12 @@ final class Schemas {
 
     private Schemas() {}
 
+    static ObjectNode ofPayload(Class<?> type) {
+        return titled(Topic.nameOf(type)).setAll(ofRecord(type));
+    }
+
     /// An object with a property for each record component.
-    static ObjectNode ofRecord(Class<?> type) {
+    private static ObjectNode ofRecord(Class<?> type) {
         var schema = JSON.createObjectNode().put("type", "object");
         var required = JSON.createArrayNode();
         var properties = JSON.createObjectNode();
@@ -45,7 +49,7 @@ final class Schemas {
             if (!Vocabulary.isOptional(component)) {
                 required.add(name);
             }
-            properties.set(name, described(ofValue(component.getGenericType()), params.get(name)));
+            properties.set(name, described(component.getGenericType(), params.get(name)));
         }
         if (!required.isEmpty()) {
             schema.set("required", required);
@@ -95,20 +99,29 @@ final class Schemas {
         return words.length == 1 ? schema : schema.put("format", words[1]);
     }
 
-    /// JSON Schema ignores properties next to a `$ref`, so the reference is wrapped.
-    private static ObjectNode described(ObjectNode schema, String description) {
+    /// JSON Schema ignores properties next to a `$ref`, so the reference is wrapped. The wrapper is
+    /// a schema of its own, and has the title of the type so that it becomes the same class.
+    private static ObjectNode described(Type type, String description) {
+        var schema = ofValue(type);
         if (description == null) {
             return schema;
         }
         if (!schema.has("$ref")) {
             return schema.put("description", description);
         }
-        var wrapped = JSON.createObjectNode();
+        var wrapped = titled(((Class<?>) type).getSimpleName());
         wrapped.putArray("allOf").add(schema);
         return wrapped.put("description", description);
     }
 
     private static ObjectNode describedBy(Class<?> type, ObjectNode schema) {
-        return schema.put("description", DocComment.of(type).text());
+        return titled(type.getSimpleName())
+                .setAll(schema)
+                .put("description", DocComment.of(type).text());
+    }
+
+    /// Generators name a class after the title of its schema, and number those without one.
+    private static ObjectNode titled(String title) {
+        return JSON.createObjectNode().put("title", title);
     }
 }
