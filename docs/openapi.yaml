@@ -10045,6 +10045,7 @@ components:
             format: uuid
           maxItems: 6
           minItems: 0
+          x-nullable: true
         subject:
           $ref: "#/components/schemas/AnnouncementSubject"
       required:
@@ -10131,6 +10132,7 @@ components:
             format: uuid
           maxItems: 6
           minItems: 0
+          x-nullable: true
         recipients:
           type: integer
           format: int32
@@ -10546,6 +10548,7 @@ components:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
+          x-nullable: true
         message:
           type: string
           maxLength: 500
@@ -11628,6 +11631,7 @@ components:
             $ref: "#/components/schemas/ZoneForm"
           maxItems: 30
           minItems: 0
+          x-nullable: true
       required:
       - cost
       - countries
@@ -12110,6 +12114,7 @@ components:
             $ref: "#/components/schemas/NewEventItem"
           maxItems: 12
           minItems: 1
+          x-nullable: true
         message:
           type:
           - string
@@ -12160,6 +12165,7 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/Tier"
+          x-nullable: true
         waitingLine:
           type: boolean
         waysToPay:
@@ -12168,6 +12174,7 @@ components:
           - "null"
           items:
             $ref: "#/components/schemas/WayForm"
+          x-nullable: true
     EventItem:
       type: object
       properties:
@@ -12611,6 +12618,7 @@ components:
             format: uuid
           maxItems: 1000
           minItems: 0
+          x-nullable: true
         remove:
           type: array
           items:
@@ -12618,6 +12626,7 @@ components:
             format: uuid
           maxItems: 1000
           minItems: 0
+          x-nullable: true
     GroupInvitations:
       type: object
       properties:
@@ -13640,6 +13649,7 @@ components:
             type: string
           maxItems: 1000
           minItems: 0
+          x-nullable: true
         ids:
           type: array
           items:
@@ -13647,6 +13657,7 @@ components:
             format: uuid
           maxItems: 1000
           minItems: 0
+          x-nullable: true
     LotReceipt:
       type: object
       properties:
@@ -14097,6 +14108,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/WantedItem"
+          x-nullable: true
         quantity:
           type: integer
           format: int32
@@ -14120,6 +14132,7 @@ components:
             $ref: "#/components/schemas/NewEventItem"
           maxItems: 12
           minItems: 1
+          x-nullable: true
         kind:
           type: string
           enum:
@@ -14174,12 +14187,14 @@ components:
             $ref: "#/components/schemas/Tier"
           maxItems: 10
           minItems: 0
+          x-nullable: true
         waitingLine:
           type: boolean
         waysToPay:
           type: array
           items:
             $ref: "#/components/schemas/WayForm"
+          x-nullable: true
       required:
       - endsAt
       - name
@@ -14211,6 +14226,7 @@ components:
             $ref: "#/components/schemas/ItemTier"
           maxItems: 10
           minItems: 0
+          x-nullable: true
       required:
       - productId
       - quantity
@@ -14424,6 +14440,7 @@ components:
             minLength: 0
           maxItems: 20
           minItems: 0
+          x-nullable: true
         ingredients:
           type: string
           maxLength: 4000
@@ -14474,6 +14491,7 @@ components:
             minLength: 0
           maxItems: 20
           minItems: 0
+          x-nullable: true
         price:
           type: integer
           format: int64
@@ -14514,6 +14532,7 @@ components:
             $ref: "#/components/schemas/Score"
           maxItems: 10
           minItems: 0
+          x-nullable: true
         sku:
           type: string
           maxLength: 60
@@ -14607,6 +14626,7 @@ components:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
+          x-nullable: true
         message:
           type: string
           maxLength: 500
@@ -14649,6 +14669,7 @@ components:
           items:
             type: integer
             format: int32
+          x-nullable: true
         quantity:
           type: integer
           format: int32
@@ -14670,6 +14691,7 @@ components:
             minLength: 0
           maxItems: 49
           minItems: 0
+          x-nullable: true
         refuseUsedNumbers:
           type: boolean
         trackingNumber:
@@ -14715,6 +14737,7 @@ components:
             pattern: "^(?:[^,]*)$"
           maxItems: 10
           minItems: 0
+          x-nullable: true
         under:
           type: string
           maxLength: 60
@@ -16576,6 +16599,7 @@ components:
             pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
           maxItems: 20
           minItems: 0
+          x-nullable: true
         ingredients:
           type:
           - string
@@ -16621,6 +16645,7 @@ components:
             pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
           maxItems: 20
           minItems: 0
+          x-nullable: true
         price:
           type: integer
           format: int64
@@ -16664,6 +16689,7 @@ components:
             $ref: "#/components/schemas/Score"
           maxItems: 10
           minItems: 0
+          x-nullable: true
         sku:
           type:
           - string
@@ -19119,6 +19145,7 @@ components:
             format: uuid
           maxItems: 50
           minItems: 0
+          x-nullable: true
         way:
           type: string
           enum:

@@ -149,6 +149,32 @@ class OpenApiTest {
                 .isEmpty();
     }
 
+    /// `GeneratedClientIT` shows what a client does with this mark.
+    @Test
+    void only_the_optional_lists_of_requests_are_marked_so_that_clients_leave_them_out()
+            throws IOException {
+        List<String> marked = new ArrayList<>();
+        Yaml31.mapper()
+                .readTree(yaml)
+                .at("/components/schemas")
+                .forEachEntry((name, schema) ->
+                        schema.path("properties")
+                                .forEachEntry((field, value) -> {
+                                    if (value.path("x-nullable").asBoolean()) {
+                                        marked.add(name + "." + field);
+                                    }
+                                }));
+
+        assertThat(marked)
+                .contains(
+                        "ProductChange.grapes",
+                        "NewRefund.lines",
+                        "Cancellation.lines",
+                        "NewEvent.items",
+                        "WayForm.groupIds")
+                .doesNotContain("NewOrder.lines", "NewRefund.amount", "OrderView.bought");
+    }
+
     @Test
     void every_operation_has_a_summary() throws IOException {
         assertThat(operations())

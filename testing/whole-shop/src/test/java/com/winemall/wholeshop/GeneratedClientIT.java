@@ -1,5 +1,6 @@
 package com.winemall.wholeshop;
 
+import static com.winemall.wholeshop.OpenMall.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,27 +35,17 @@ class GeneratedClientIT {
             @TempDir Path client) throws Exception {
         new Offers(MALL.client(), MALL.admin()).wine("Generated", 6);
         var customer = Customers.make(1, MALL.admin()).getFirst();
-        java(
-                "-jar",
-                "target/openapi-generator-cli.jar",
-                "generate",
-                "--input-spec=" + DOCUMENT,
-                "--generator-name=java",
+        generate(
+                client,
+                "Order:Product",
                 "--library=native",
-                "--output=" + client,
-                "--global-property=apis=Order:Product,models,supportingFiles,apiTests=false,modelTests=false,apiDocs=false,modelDocs=false",
                 "--additional-properties=useJackson3=true,useJakartaEe=true,openApiNullable=false,useSingleRequestParameter=true");
-        var program =
-                Files.copy(
-                        Path.of("src/test/resources/client/OrderAndList.java"),
-                        client.resolve("src/main/java/OrderAndList.java"));
 
         var output =
-                java(
-                        "--class-path",
+                run(
+                        client,
+                        "OrderAndList",
                         System.getProperty("java.class.path"),
-                        program.toString(),
-                        "http://localhost:8080",
                         customer.accessToken(),
                         "Generated");
 
@@ -66,6 +58,35 @@ class GeneratedClientIT {
                         by page: [3, 2][1]
                         after the newest: [2, 1]
                         unknown: ORDER_NOT_FOUND
+                        """);
+    }
+
+    @Test
+    void a_client_with_the_generators_defaults_sends_only_the_lists_that_its_program_has_set(
+            @TempDir Path client) throws Exception {
+        generate(client, "Cancellation:Entry:Event:Product:Refund");
+        var customer = Customers.make(1, MALL.admin()).getFirst().accessToken();
+
+        var output =
+                run(
+                        client,
+                        "ChangeWithoutLists",
+                        "target/client-libraries/*",
+                        MALL.admin(),
+                        customer,
+                        paidOrder(customer));
+
+        assertThat(output)
+                .endsWith(
+                        """
+                        one price: 41000 [Merlot] [Lamb] [Example]
+                        several prices: 42000 [Merlot] [Lamb] [Example]
+                        no pairings: 42000 [Merlot] [] [Example]
+                        refunded: 5000
+                        cancelled: OPERATOR
+                        planned: 3
+                        renamed: Renamed, 2 tiers, [PROVIDER]
+                        entered: ADMITTED
                         """);
     }
 
@@ -87,13 +108,58 @@ class GeneratedClientIT {
         }
     }
 
-    private static String java(String... arguments) throws IOException, InterruptedException {
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString()));
-        command.addAll(List.of(arguments));
+    private static String paidOrder(String customer) {
+        var mall = MALL.client();
+        var wine = new Offers(mall, MALL.admin()).wine("To refund", 1);
+        var order = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
+        var id = mall.post("/api/orders", customer, order).expect(202).body().get("id").asString();
+        var path = "/api/orders/" + id;
+        Callable<String> status =
+                () -> mall.get(path, customer).expect(200).body().get("status").asString();
+        eventually().until(status, "NOTPAYED"::equals);
+        mall.post(path + "/payment", customer, Map.of("method", "CARD", "token", "tok_ok"))
+                .expect(200, 202);
+        eventually().until(status, "PREPARING"::equals);
+        return id;
+    }
+
+    /// @param tags of the operations that the client gets, with colons between them
+    private static void generate(Path client, String tags, String... options)
+            throws IOException, InterruptedException {
+        java(
+                List.of(
+                        "-jar",
+                        "target/openapi-generator-cli.jar",
+                        "generate",
+                        "--input-spec=" + DOCUMENT,
+                        "--generator-name=java",
+                        "--output=" + client,
+                        "--global-property=apis="
+                                + tags
+                                + ",models,supportingFiles,apiTests=false,modelTests=false,apiDocs=false,modelDocs=false"),
+                options);
+    }
+
+    /// Compiles a program of `src/test/resources/client` with the client, and returns what it
+    /// prints. Its first argument is the shop's address.
+    private static String run(Path client, String program, String classPath, String... arguments)
+            throws IOException, InterruptedException {
+        var file = program + ".java";
+        var source =
+                Files.copy(
+                        Path.of("src/test/resources/client", file),
+                        client.resolve("src/main/java").resolve(file));
+        return java(
+                List.of("--class-path", classPath, source.toString(), "http://localhost:8080"),
+                arguments);
+    }
+
+    private static String java(List<String> arguments, String... more)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(arguments);
+        command.addAll(List.of(more));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

@@ -59,6 +59,11 @@ public class OpenApiAutoConfiguration {
         return new LanguageSchemas();
     }
 
+    @Bean
+    OpenApiCustomizer optionalLists() {
+        return new OptionalLists();
+    }
+
     /// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
     /// their methods and classes after these; springdoc's own ids are numbered, and change when
     /// another method is added. A controller that was renamed keeps its earlier name in a [Tag].
@@ -147,7 +152,7 @@ public class OpenApiAutoConfiguration {
                 "The answer is a file instead if `Accept` is " + String.join(" or ", files) + ".");
     }
 
-    private static Stream<io.swagger.v3.oas.models.Operation> operations(OpenAPI document) {
+    static Stream<io.swagger.v3.oas.models.Operation> operations(OpenAPI document) {
         return document.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream());
     }
