@@ -7433,7 +7433,7 @@ components:
           description: whether it is sent to the address in the order
         termsVersion:
           type: string
-          description: of the merchant's terms that the customer was shown
+          description: "of the merchant's terms that the customer was shown, or else that were in force"
         deliveryAddress:
           type: string
           description: "on one line, without name and phone; absent unless it is sent"

@@ -11456,6 +11456,7 @@ components:
           - UNREADABLE_DATE
           - UNKNOWN_ANSWER
           - CONSENT_ENDED
+          - CONSENT_ENDED_BY_UNKNOWN_ANSWER
           - AGREED_SINCE
           - DECIDED_SINCE
           - OLD_CONSENT

@@ -1451,7 +1451,7 @@ export interface components {
         CustomerRemark: {
             count: number;
             leftOut: boolean;
-            remark: "NO_ADDRESS" | "REPEATED" | "LEFT" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
+            remark: "NO_ADDRESS" | "REPEATED" | "LEFT" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "UNKNOWN_ANSWER" | "CONSENT_ENDED" | "CONSENT_ENDED_BY_UNKNOWN_ANSWER" | "AGREED_SINCE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
             rows: components["schemas"]["NamedRow"][];
         };
         CustomerSales: {

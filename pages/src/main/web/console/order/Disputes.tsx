@@ -76,7 +76,7 @@ function Evidence({ order }: { order: Order }) {
       <Fact name={text.order}>
         {winesOf(order)}, {when(order.placedAt)}
       </Fact>
-      {order.termsVersion && <Fact name={text.termsShown}>{order.termsVersion}</Fact>}
+      {order.termsVersion && <Fact name={text.termsVersion}>{order.termsVersion}</Fact>}
       <Fact name={text.goesTo}>
         <Destination order={order} />
       </Fact>

@@ -17,6 +17,9 @@ public final class LegalDirectory {
 
     private LegalDirectory() {}
 
+    /// Returns the versions in alphabetical order. The last one is in force, unless the merchant
+    /// has published one in the console.
+    ///
     /// @param name `terms` or `privacy`
     /// @param directory null for the template that comes with the gateway
     /// @throws InvalidSetting if the directory cannot be read
@@ -31,6 +34,7 @@ public final class LegalDirectory {
                     .filter(Matcher::matches)
                     .map(file -> file.group(1))
                     .distinct()
+                    .sorted()
                     .toList();
         } catch (IOException e) {
             throw new InvalidSetting(SETTING, "cannot be read: " + e, "Name a directory");

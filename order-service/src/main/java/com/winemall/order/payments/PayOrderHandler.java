@@ -3,6 +3,7 @@ package com.winemall.order.payments;
 import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderStatus;
@@ -17,6 +18,7 @@ import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentRules;
+import com.winemall.order.shop.TermsVersions;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Clock;
@@ -40,6 +42,7 @@ public class PayOrderHandler {
     private final PaymentCalls calls;
     private final PaymentSettlement settlement;
     private final Supplier<OrderSettings> settings;
+    private final TermsVersions termsVersions;
     private final Clock clock;
     private final Bulkhead turns;
 
@@ -50,6 +53,7 @@ public class PayOrderHandler {
             PaymentCalls calls,
             PaymentSettlement settlement,
             Supplier<OrderSettings> settings,
+            TermsVersions termsVersions,
             BulkheadRegistry bulkheads,
             Clock clock) {
         this.checkouts = checkouts;
@@ -58,6 +62,7 @@ public class PayOrderHandler {
         this.calls = calls;
         this.settlement = settlement;
         this.settings = settings;
+        this.termsVersions = termsVersions;
         this.clock = clock;
         this.turns = bulkheads.bulkhead("payments");
     }
@@ -77,21 +82,26 @@ public class PayOrderHandler {
             return new Outcome.Busy();
         }
         try {
+            var terms = termsVersions.inForce();
             return checkouts
                     .change(
                             command.orderId(),
                             command.customerId(),
-                            it ->
-                                    new Attempt(
-                                            it.order(),
-                                            it.payment()
-                                                    .start(command.token(), command.shownTotal())
-                                                    .orElse(null)))
+                            it -> start(it, command, terms))
                     .map(attempt -> pay(command, attempt, captureWait))
                     .orElseGet(Outcome.NotFound::new);
         } finally {
             turns.onComplete();
         }
+    }
+
+    /// A program can pay an order that has had no checkout, and therefore has no terms yet.
+    private static Attempt start(LockedOrder locked, PayOrder command, @Nullable String terms) {
+        var payment = locked.payment().start(command.token(), command.shownTotal());
+        if (payment.isPresent() && terms != null) {
+            locked.acceptTerms(terms);
+        }
+        return new Attempt(locked.order(), payment.orElse(null));
     }
 
     private Outcome pay(PayOrder command, Attempt attempt, Duration captureWait) {

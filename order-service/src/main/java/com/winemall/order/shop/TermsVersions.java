@@ -26,13 +26,27 @@ public class TermsVersions {
         this.inFiles = LegalDirectory.versions("terms", directory);
     }
 
-    /// Call this outside a transaction. A known version costs no query.
+    /// Returns the version that the shop shows now; null if the directory of texts has no terms.
+    public @Nullable String inForce() {
+        var published = settings.get().texts().terms();
+        if (published != null) {
+            return published.version();
+        }
+        var files = inFiles;
+        return files.isEmpty() ? null : files.getLast();
+    }
+
+    /// Returns the version that an order stores: the one that its request names, or else the one in
+    /// force. Call this outside a transaction. A known version costs no query.
     ///
     /// @param version null if the request names none
     /// @throws ProblemException if the shop has no such version
-    public void requireKnown(@Nullable String version) {
-        if (version == null || isKnown(version)) {
-            return;
+    public @Nullable String resolve(@Nullable String version) {
+        if (version == null) {
+            return inForce();
+        }
+        if (isKnown(version)) {
+            return version;
         }
         // A gateway may have learnt of a new version before this instance.
         settings.refresh();
@@ -41,6 +55,7 @@ public class TermsVersions {
             throw ProblemException.invalid(
                     "termsVersion", "must be one of the versions in GET /api/shop/terms");
         }
+        return version;
     }
 
     private boolean isKnown(String version) {

@@ -5,6 +5,7 @@ import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
 @OrderServiceTest
@@ -25,10 +27,12 @@ class PaymentSessionIT {
 
     @AutoClose private final Shop shop;
     private final SettingsCopy copy;
+    private final JdbcClient jdbc;
     private final int port;
 
-    PaymentSessionIT(SettingsCopy copy, @LocalServerPort int port) {
+    PaymentSessionIT(SettingsCopy copy, JdbcClient jdbc, @LocalServerPort int port) {
         this.copy = copy;
+        this.jdbc = jdbc;
         this.port = port;
         this.shop = new Shop(port);
     }
@@ -85,7 +89,7 @@ class PaymentSessionIT {
     @Test
     void an_order_that_began_without_a_checkout_remembers_the_terms_shown_at_its_payment() {
         publishTerms("2027-01-01", "2026-12-20");
-        var order = shop.accepted();
+        var order = withoutTerms(shop.accepted());
         var path = "/api/orders/" + order + "/payment-sessions";
 
         shop.customer.post(path, "{\"termsVersion\":\"2026-12-20\"}");
@@ -95,11 +99,37 @@ class PaymentSessionIT {
     }
 
     @Test
+    void an_order_that_names_no_terms_keeps_those_in_force_when_it_was_placed() {
+        var underTemplate = shop.accepted();
+        publishTerms("2027-01-01", "2026-12-20");
+        var underPublished = shop.placed();
+
+        shop.customer.post(underTemplate, "payment-sessions").expect(201);
+
+        assertThat(shop.get(underTemplate).text("termsVersion")).isEqualTo("template");
+        assertThat(shop.get(underPublished).text("termsVersion")).isEqualTo("2027-01-01");
+    }
+
+    @Test
+    void an_order_without_a_checkout_gets_the_terms_in_force_if_its_payment_names_none() {
+        var withSession = withoutTerms(shop.accepted());
+        var paidAtOnce = withoutTerms(shop.accepted());
+        publishTerms("2027-01-01", "2026-12-20");
+
+        shop.customer.post(withSession, "payment-sessions").expect(201);
+        shop.pay(paidAtOnce);
+
+        assertThat(List.of(withSession, paidAtOnce))
+                .map(order -> shop.get(order).text("termsVersion"))
+                .containsOnly("2027-01-01");
+    }
+
+    @Test
     void checkouts_at_the_same_time_change_only_their_customers_own_payable_orders() {
         publishTerms("v5", "v4", "v3", "v2", "v1", "v0");
-        var own = Stream.generate(shop::accepted).limit(4).toList();
-        var undecided = shop.placed();
-        var foreign = shop.accepted();
+        var own = Stream.generate(shop::accepted).limit(4).map(this::withoutTerms).toList();
+        var undecided = withoutTerms(shop.placed());
+        var foreign = withoutTerms(shop.accepted());
         var stranger = shop.newCustomer();
         var orders = Stream.concat(own.stream(), Stream.of(undecided, foreign)).toList();
 
@@ -130,6 +160,15 @@ class PaymentSessionIT {
         assertThat(shop.customer.post(late, "payment-sessions").code())
                 .isEqualTo("PAYMENT_WINDOW_CLOSED");
         shop.newCustomer().post(undecided, "payment-sessions").expect(404);
+    }
+
+    /// Sales and staff place orders without terms, and so did version 1.0.0 if a request named
+    /// none.
+    private OrderId withoutTerms(OrderId order) {
+        jdbc.sql("update customer_order set terms_version = null where id = ?")
+                .param(order.value())
+                .update();
+        return order;
     }
 
     private void publishTerms(String version, String... earlier) {

@@ -6,9 +6,12 @@ import java.util.stream.Stream;
 
 /// What a cell of a file says about advertising, in the words of shops and newsletter programs.
 enum ConsentAnswer {
-    YES("yes y true t 1 o subscribed subscribe optin optedin 예 동의 동의함 수신 수신함 수신동의 수신허용"),
+    YES("yes y true t 1 o ○ ◯ oui subscribed subscribe optin optedin 예 네 동의 동의함 수신 수신함 수신동의 수신허용"),
     /// Some shops also write this for a customer whom they have never asked.
-    NO("no n false f 0 아니요 아니오 미동의 동의안함"),
+    NO("no n false f 0 non 아니요 아니오 미동의 동의안함"),
+    /// A cross means "no" in Korea, and ticks a box elsewhere. It counts as a refusal both in a
+    /// column of consents and in a column of those who have unsubscribed.
+    CROSS("x × ✕ ✗"),
     /// The customer has left the list, or the program has stopped mailing the address.
     UNSUBSCRIBED(
             "unsubscribed unsubscribe unsub optout optedout cleaned bounced complained"
@@ -27,6 +30,10 @@ enum ConsentAnswer {
 
     ConsentAnswer(String words) {
         this.words = " " + words + " ";
+    }
+
+    boolean refuses() {
+        return this == NO || this == CROSS || this == UNSUBSCRIBED;
     }
 
     static ConsentAnswer of(String cell) {

@@ -142,7 +142,8 @@ final class CustomerFile {
 
     private CustomerRow row(MappedFile.Row cells, boolean hasConsentColumn) {
         var answers = answers(cells, hasConsentColumn);
-        if (answers.contains(ConsentAnswer.UNKNOWN)) {
+        boolean hasUnknownAnswer = answers.contains(ConsentAnswer.UNKNOWN);
+        if (hasUnknownAnswer) {
             remark(Remark.UNKNOWN_ANSWER, cells);
         }
         var refusedAt = refusedAt(cells, answers);
@@ -163,7 +164,8 @@ final class CustomerFile {
                 cells.get("note"),
                 agrees ? consentAt(cells) : null,
                 agrees && !hasDate ? statement : null,
-                refusedAt);
+                refusedAt,
+                hasUnknownAnswer);
     }
 
     /// A file may have several columns about advertising, and all of them count. A merchant who
@@ -178,8 +180,7 @@ final class CustomerFile {
 
     /// A refusal without a readable date counts from now, so that it ends every consent.
     private @Nullable Instant refusedAt(MappedFile.Row cells, Set<ConsentAnswer> answers) {
-        boolean saysNo =
-                answers.contains(ConsentAnswer.NO) || answers.contains(ConsentAnswer.UNSUBSCRIBED);
+        boolean saysNo = answers.stream().anyMatch(ConsentAnswer::refuses);
         return cells.all("unsubscribedAt").stream()
                 .filter(it ->
                         !PLACEHOLDER.matcher(it).matches()

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param consentAt when the customer agreed to advertising; null if the file does not show that
 /// @param statement null unless the date of the consent comes from the merchant's statement
 /// @param refusedAt when the customer refused advertising; null if the file does not show that
+/// @param hasUnknownAnswer whether a column about advertising has a value that is not understood
 record CustomerRow(
         int number,
         EmailAddress email,
@@ -28,19 +29,23 @@ record CustomerRow(
         String note,
         @Nullable Instant consentAt,
         @Nullable ConsentStatement statement,
-        @Nullable Instant refusedAt) {
+        @Nullable Instant refusedAt,
+        boolean hasUnknownAnswer) {
 
     boolean refuses() {
         return refusedAt != null;
     }
 
-    /// Merges a later row with the same address. A refusal in either row counts.
+    /// Merges a later row with the same address. A refusal or an unknown answer in either row
+    /// counts.
     CustomerRow and(CustomerRow later) {
         var refusal =
                 Stream.of(refusedAt, later.refusedAt)
                         .filter(Objects::nonNull)
                         .max(Comparator.naturalOrder())
                         .orElse(null);
+        boolean isUnknown = hasUnknownAnswer || later.hasUnknownAnswer;
+        boolean mayAgree = refusal == null && !isUnknown;
         var consenting = consentAt == null ? later : this;
         return new CustomerRow(
                 number,
@@ -49,8 +54,9 @@ record CustomerRow(
                 language == null ? later.language : language,
                 Stream.concat(groups.stream(), later.groups.stream()).distinct().toList(),
                 note.isEmpty() ? later.note : note,
-                refusal == null ? consenting.consentAt : null,
-                refusal == null ? consenting.statement : null,
-                refusal);
+                mayAgree ? consenting.consentAt : null,
+                mayAgree ? consenting.statement : null,
+                refusal,
+                isUnknown);
     }
 }

@@ -23,6 +23,8 @@ enum Remark {
     UNKNOWN_ANSWER(false),
     /// The row's refusal ends a consent.
     CONSENT_ENDED(false),
+    /// An answer that is not understood ends a consent, because it may be a refusal.
+    CONSENT_ENDED_BY_UNKNOWN_ANSWER(false),
     /// The customer has agreed in the shop after the date of the row's refusal.
     AGREED_SINCE(false),
     /// The shop knows of a refusal, which no file can undo.

@@ -59,24 +59,38 @@ record RowRules(Instant now, ImportReport report) {
     }
 
     /// A refusal ends every consent, except one that the customer has given in the shop afterwards.
+    /// An answer that is not understood may be a refusal, so it ends a consent, too. For a member
+    /// without a consent it is not stored, so that the corrected file can still bring one.
     ///
     /// @return whether the member has a new decision
     boolean applyRefusal(CustomerRow row, Member member) {
-        var refusedAt = row.refusedAt();
         var before = member.advertising();
-        if (refusedAt == null || (before != null && !before.agreed())) {
-            return false;
+        boolean refuses = before == null ? row.refuses() : before.agreed() && ends(before, row);
+        if (refuses) {
+            member.decide(new AdvertisingChoice(false, now, Source.IMPORT));
         }
-        if (before != null) {
-            if (before.source() != Source.IMPORT
-                    && before.decidedAt().isAfter(refusedAt.plus(DATE_MARGIN))) {
-                report.remark(Remark.AGREED_SINCE, row);
-                return false;
-            }
+        return refuses;
+    }
+
+    private boolean ends(AdvertisingChoice consent, CustomerRow row) {
+        var refusedAt = row.refusedAt();
+        if (refusedAt != null && !isGivenInShopAfter(consent, refusedAt)) {
             report.remark(Remark.CONSENT_ENDED, row);
+            return true;
         }
-        member.decide(new AdvertisingChoice(false, now, Source.IMPORT));
-        return true;
+        if (row.hasUnknownAnswer()) {
+            report.remark(Remark.CONSENT_ENDED_BY_UNKNOWN_ANSWER, row);
+            return true;
+        }
+        if (refusedAt != null) {
+            report.remark(Remark.AGREED_SINCE, row);
+        }
+        return false;
+    }
+
+    private static boolean isGivenInShopAfter(AdvertisingChoice consent, Instant refusedAt) {
+        return consent.source() != Source.IMPORT
+                && consent.decidedAt().isAfter(refusedAt.plus(DATE_MARGIN));
     }
 
     /// A file's consent counts only as a member's first decision, so the order of files does not

@@ -205,6 +205,30 @@ class CustomerFileTest {
     }
 
     @Test
+    void an_answer_that_is_not_understood_also_counts_against_another_row_of_its_address() {
+        var file = "Email,Newsletter\nmina@example.com,yes\nmina@example.com,paused";
+
+        assertThat(decisions(file)).containsExactly("neither");
+        assertThat(read(file, UTF_8)).singleElement().matches(CustomerRow::hasUnknownAnswer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"O, X", "o, x", "○, ×", "네, 아니요", "Oui, Non"})
+    void a_circle_agrees_and_a_cross_refuses_like_their_words(String yes, String no) {
+        var file = "Email,Newsletter\nmina@example.com,%s\njun@example.com,%s".formatted(yes, no);
+
+        assertThat(decisions(file)).containsExactly("agrees", "refuses");
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void a_cross_among_the_unsubscribed_may_be_a_tick_and_so_refuses() {
+        var file = "Email,Newsletter,Unsubscribed\nmina@example.com,yes,X\njun@example.com,yes,no";
+
+        assertThat(decisions(file)).containsExactly("refuses", "agrees");
+    }
+
+    @Test
     void leaving_a_column_out_sets_a_no_aside_but_not_that_a_customer_has_unsubscribed() {
         var file = "Email,Newsletter\nmina@example.com,no\njun@example.com,unsubscribed";
 

@@ -138,6 +138,39 @@ class CustomerImportIT {
     }
 
     @Test
+    void a_cross_in_a_later_file_ends_the_consent_of_a_circle() {
+        importAnswer("", "O");
+        assertThat(consents()).isTrue();
+
+        assertThat(importAnswer("", "X")).contains("\"CONSENT_ENDED\"").doesNotContain("UNKNOWN");
+        assertThat(consents()).isFalse();
+    }
+
+    @Test
+    void an_answer_that_is_not_understood_ends_a_consent_as_the_dry_run_has_said() {
+        importAnswer("", "yes");
+
+        assertThat(importAnswer("dryRun=true", "paused"))
+                .contains("CONSENT_ENDED_BY_UNKNOWN_ANSWER");
+        assertThat(consents()).isTrue();
+
+        assertThat(importAnswer("", "paused")).contains("CONSENT_ENDED_BY_UNKNOWN_ANSWER");
+        assertThat(consents()).isFalse();
+    }
+
+    @Test
+    void an_answer_that_is_not_understood_can_be_corrected_if_it_has_ended_no_consent() {
+        assertThat(importAnswer("", "yse"))
+                .contains("UNKNOWN_ANSWER")
+                .doesNotContain("CONSENT_ENDED");
+        assertThat(events.membership(id()).advertising()).isNull();
+
+        importAnswer("", "yes");
+
+        assertThat(consents()).isTrue();
+    }
+
+    @Test
     void a_refusal_counts_although_there_was_no_consent_to_withdraw() {
         api.importCustomers("", "Email\n" + email);
         api.delete("/api/users/" + id() + "/advertising-consent", admin);
@@ -340,6 +373,12 @@ class CustomerImportIT {
         var groupId = api.profileOf(email).at("/groups/0").asString();
         return api.post("/api/customer-groups/" + groupId + "/claim-links" + query, Map.of(), admin)
                 .body();
+    }
+
+    /// Returns the report.
+    private String importAnswer(String query, String answer) {
+        var file = "Email,Newsletter,OPTIN_TIME\n%s,%s,2024-03-01".formatted(email, answer);
+        return api.importCustomers(query, file).body();
     }
 
     private boolean consents() {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param deliveryCost in minor units, as it was charged; absent if none was
 /// @param storeName where it is collected; absent if it is sent, or staff decide
 /// @param toAddress whether it is sent to the address in the order
-/// @param termsVersion of the merchant's terms that the customer was shown
+/// @param termsVersion of the merchant's terms that the customer was shown, or else that were in
+///   force
 /// @param deliveryAddress on one line, without name and phone; absent unless it is sent
 /// @param replaces the order whose bottles this one replaces at no charge; else absent
 /// @param withdrawalDays for how many days the wine can be returned, as agreed when it was ordered

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What came with the request that placed an order.
 ///
-/// @param termsVersion of the merchant's terms that the customer was shown
+/// @param termsVersion of the merchant's terms that the customer was shown, or else that were in
+///   force
 /// @param confirmedAge the age that the customer has confirmed to have reached
 /// @param traceparent of the sampled trace in which the order was placed
 /// @param placedBy absent unless staff placed it at the customer's request

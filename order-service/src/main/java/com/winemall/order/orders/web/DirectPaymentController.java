@@ -106,7 +106,7 @@ class DirectPaymentController {
         if (body.way() == WayToPay.PROVIDER) {
             throw ProblemException.invalid("way", "must be AT_PICKUP or TRANSFER");
         }
-        termsVersions.requireKnown(body.termsVersion());
+        var terms = termsVersions.resolve(body.termsVersion());
         var current = settings.get();
         return new Choice(
                 body.way(),
@@ -119,7 +119,7 @@ class DirectPaymentController {
                                         current.fulfilment(),
                                         current.law().country(),
                                         "fulfilment."),
-                body.termsVersion(),
+                terms,
                 body.confirmedAge(),
                 body.shownTotal());
     }

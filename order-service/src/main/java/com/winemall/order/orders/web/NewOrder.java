@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// The body of `POST /api/orders`.
 ///
 /// @param confirmedAge the age that the customer has confirmed to have reached
-/// @param termsVersion of the merchant's terms that the customer was shown
+/// @param termsVersion of the merchant's terms that the customer was shown; by default those in
+///   force
 record NewOrder(
         @NotNull @Size(min = 1, max = NewOrder.LINES_MAX) List<@NotNull @Valid Line> lines,
         @Nullable @Size(min = 1, max = 64) String couponCode,

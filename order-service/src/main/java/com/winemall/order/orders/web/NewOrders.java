@@ -60,7 +60,8 @@ class NewOrders {
     /// @param placedBy null if the customer orders
     /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
     Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
-        termsVersions.requireKnown(body.termsVersion());
+        // The customer of an order by staff accepts the terms when paying.
+        var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
         var coupon = body.couponCode() == null ? null : new CouponCode(body.couponCode());
         var current = settings.get();
         var wanted = body.fulfilment();
@@ -70,11 +71,7 @@ class NewOrders {
                 body.lines().stream().map(NewOrder.Line::item).toList(),
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
                 new Checkout(
-                        coupon,
-                        body.termsVersion(),
-                        body.confirmedAge(),
-                        tracing.sampledTraceparent(),
-                        placedBy),
+                        coupon, terms, body.confirmedAge(), tracing.sampledTraceparent(), placedBy),
                 wanted == null
                         ? null
                         : wanted.resolve(

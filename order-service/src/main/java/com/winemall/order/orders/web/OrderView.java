@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// @param keptForBox what a cancelled order pays for the delivery of the rest of its box
 /// @param minimumBottles that must remain if the customer cancels lines; absent if there is none
 /// @param confirmedAge the age that the customer has confirmed to have reached
-/// @param termsVersion of the merchant's terms that the customer was shown
+/// @param termsVersion of the merchant's terms that the customer was shown, or else that were in
+///   force
 /// @param conditions under which it was placed; may be absent in the answer that accepts it
 /// @param placedBy the member of staff who placed it at the customer's request
 /// @param pickupCode for the customer of an order that is READY or is paid at the counter. Staff

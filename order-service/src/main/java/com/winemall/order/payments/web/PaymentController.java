@@ -99,8 +99,7 @@ class PaymentController {
             HttpServletRequest request) {
         requireProvider(caller, id);
         rewinds.requireSelling();
-        var terms = body == null ? null : body.termsVersion();
-        termsVersions.requireKnown(terms);
+        var terms = termsVersions.resolve(body == null ? null : body.termsVersion());
         var age = body == null ? null : body.confirmedAge();
         var wanted = resolve(body == null ? null : body.fulfilment());
         var checkout =
