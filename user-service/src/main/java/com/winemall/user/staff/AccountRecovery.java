@@ -6,7 +6,6 @@ import com.winemall.user.apikey.ApiKeys;
 import com.winemall.user.member.LeaveListener;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -20,12 +19,12 @@ public class AccountRecovery implements LeaveListener {
 
     private final Members members;
     private final ApiKeys keys;
-    private final JdbcClient jdbc;
+    private final StaffInvitations invitations;
 
-    AccountRecovery(Members members, ApiKeys keys, JdbcClient jdbc) {
+    AccountRecovery(Members members, ApiKeys keys, StaffInvitations invitations) {
         this.members = members;
         this.keys = keys;
-        this.jdbc = jdbc;
+        this.invitations = invitations;
     }
 
     /// Ends the open invitations and the recent API keys of an administrator.
@@ -33,9 +32,7 @@ public class AccountRecovery implements LeaveListener {
     /// @param member locked, and not changed yet
     public void recover(Member member) {
         if (member.role() == Role.ADMIN) {
-            jdbc.sql("delete from staff_invitation where invited_by = :administrator")
-                    .param("administrator", member.id().value())
-                    .update();
+            invitations.deleteByInvitedBy(member.id().value());
             keys.revokeRecentOf(member);
         }
     }

@@ -2,6 +2,8 @@ package com.winemall.user.staff;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The invitations, by the id of the invited member. They need no locks of their own, because they
@@ -17,6 +19,12 @@ public interface StaffInvitations extends Repository<StaffInvitation, UUID> {
 
     /// @return how many invitations were deleted
     long deleteByCustomerId(UUID customerId);
+
+    /// A derived query would load the invitations first, and then fail for one that was accepted
+    /// meanwhile.
+    @Modifying
+    @Query("delete from StaffInvitation where invitedBy = :administratorId")
+    void deleteByInvitedBy(UUID administratorId);
 
     void flush();
 }
