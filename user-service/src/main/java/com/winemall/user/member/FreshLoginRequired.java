@@ -7,6 +7,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// A member without a password shows who they are by a login at a provider, and theirs is too old.
+///
+/// This takes the place of a password, so it demands the first access token of that login.
+/// `StepUpRequired` also accepts a refreshed token, and one of any kind of login.
 public final class FreshLoginRequired extends ProblemException {
 
     private static final long serialVersionUID = 1;
