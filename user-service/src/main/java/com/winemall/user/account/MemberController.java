@@ -30,6 +30,7 @@ import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
+import com.winemall.user.session.LoginHistory;
 import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -80,6 +81,7 @@ class MemberController {
     private final PasswordVerifier verifier;
     private final Passwords passwords;
     private final Sessions sessions;
+    private final LoginHistory loginHistory;
     private final ProofsOfWork proofs;
     private final Idempotency idempotency;
 
@@ -94,6 +96,7 @@ class MemberController {
             PasswordVerifier verifier,
             Passwords passwords,
             Sessions sessions,
+            LoginHistory loginHistory,
             ProofsOfWork proofs,
             Idempotency idempotency) {
         this.reauthentication = reauthentication;
@@ -106,6 +109,7 @@ class MemberController {
         this.verifier = verifier;
         this.passwords = passwords;
         this.sessions = sessions;
+        this.loginHistory = loginHistory;
         this.proofs = proofs;
         this.idempotency = idempotency;
     }
@@ -165,9 +169,9 @@ class MemberController {
 
     @Operation(summary = "List the member's logins")
     @GetMapping("/me/logins")
-    List<Sessions.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
+    List<LoginHistory.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
         var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
-        return sessions.of(
+        return loginHistory.of(
                 member.id(), member.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
     }
 

@@ -1,7 +1,5 @@
 package com.winemall.user.session;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -12,7 +10,6 @@ import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.tokens.Role;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
 import java.sql.ResultSet;
@@ -268,26 +265,6 @@ public class Sessions implements KeepsRows {
         }
     }
 
-    /// The logins that were used in the last month, newest first.
-    ///
-    /// @param role the member's, which decides how long a login lasts
-    /// @param currentId of the caller's login
-    public List<Login> of(CustomerId customerId, Role role, @Nullable String currentId) {
-        var now = clock.instant();
-        return jdbc.sql(
-                        """
-                        select id, created_at, ended_at, provider, user_agent,
-                               (select max(issued_at) from refresh_token
-                                where family_id = refresh_family.id) as renewed_at
-                        from refresh_family
-                        where customer_id = :customer
-                        order by created_at desc, id desc
-                        """)
-                .param("customer", customerId.value())
-                .query((row, _) -> Login.in(row, role, currentId, now))
-                .list();
-    }
-
     @Override
     public List<OldRows> oldRows() {
         return List.of(
@@ -409,44 +386,6 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
 
         /// The token is unknown or expired, or its login has ended.
         record NotValid() implements Renewal {}
-    }
-
-    /// @param renewedAt when the login last got an access token
-    /// @param userAgent the header with which the login began
-    /// @param active false if the login was ended or has expired
-    /// @param current whether this request belongs to the login
-    public record Login(
-            UUID id,
-            Instant at,
-            @Nullable Instant renewedAt,
-            @Nullable Instant endedAt,
-            @Nullable String provider,
-            @Nullable String userAgent,
-            boolean active,
-            boolean current) {
-
-        static Login in(ResultSet row, Role role, @Nullable String currentId, Instant now)
-                throws SQLException {
-            var id = row.getObject("id", UUID.class);
-            var at = instant(row, "created_at");
-            var renewedAt = instantOrNull(row, "renewed_at");
-            var endedAt = instantOrNull(row, "ended_at");
-            var provider = row.getString("provider");
-            boolean isActive =
-                    endedAt == null
-                            && renewedAt != null
-                            && now.isBefore(renewedAt.plus(TOKEN_LIFETIME))
-                            && Session.mayGoOn(at, provider, role, now);
-            return new Login(
-                    id,
-                    at,
-                    renewedAt,
-                    endedAt,
-                    provider,
-                    row.getString("user_agent"),
-                    isActive,
-                    id.toString().equals(currentId));
-        }
     }
 
     private enum Reason {
