@@ -16,7 +16,7 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.Administrators;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.SecurityNotices;
+import com.winemall.user.member.SecurityChanges;
 import com.winemall.user.session.Revocations;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -46,7 +46,7 @@ public class ApiKeys {
     private static final String IS_VALID =
             "revoked_at is null and (expires_at is null or expires_at > :now)";
 
-    private final SecurityNotices notices;
+    private final SecurityChanges securityChanges;
     private final Administrators administrators;
     private final Revocations revocations;
     private final JdbcClient jdbc;
@@ -54,13 +54,13 @@ public class ApiKeys {
     private final Clock clock;
 
     ApiKeys(
-            SecurityNotices notices,
+            SecurityChanges securityChanges,
             Administrators administrators,
             Revocations revocations,
             JdbcClient jdbc,
             FreshIds ids,
             Clock clock) {
-        this.notices = notices;
+        this.securityChanges = securityChanges;
         this.administrators = administrators;
         this.revocations = revocations;
         this.jdbc = jdbc;
@@ -92,7 +92,8 @@ public class ApiKeys {
                 .param("creator", administrator.id().value())
                 .param("expiresAt", expiresAt == null ? null : utc(expiresAt))
                 .update();
-        notices.send(SecurityChange.KEY_CREATED, administrator.id(), List.of(name), roles);
+        securityChanges.report(
+                SecurityChange.KEY_CREATED, administrator.id(), List.of(name), roles);
         return id;
     }
 
@@ -130,7 +131,7 @@ public class ApiKeys {
 
     private void tell(SecurityChange change, Member administrator, List<ApiKey> keys) {
         if (!keys.isEmpty()) {
-            notices.send(
+            securityChanges.report(
                     change,
                     administrator.id(),
                     keys.stream().map(ApiKey::name).toList(),

@@ -13,7 +13,7 @@ import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
-import com.winemall.user.member.SecurityNotices;
+import com.winemall.user.member.SecurityChanges;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secret.KeyCipher;
@@ -51,7 +51,7 @@ public class SecondFactors {
     private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
     private final AccountRecovery recovery;
-    private final SecurityNotices notices;
+    private final SecurityChanges securityChanges;
     private final Passkeys passkeys;
     private final JdbcClient jdbc;
     private final LoginAttempts attempts;
@@ -66,7 +66,7 @@ public class SecondFactors {
 
     SecondFactors(
             AccountRecovery recovery,
-            SecurityNotices notices,
+            SecurityChanges securityChanges,
             Passkeys passkeys,
             JdbcClient jdbc,
             LoginAttempts attempts,
@@ -78,7 +78,7 @@ public class SecondFactors {
             TransactionOperations transaction,
             Clock clock) {
         this.recovery = recovery;
-        this.notices = notices;
+        this.securityChanges = securityChanges;
         this.passkeys = passkeys;
         this.jdbc = jdbc;
         this.attempts = attempts;
@@ -210,7 +210,8 @@ public class SecondFactors {
                 sessions.endAllBut(null, id);
             }
             if (!removedBy.equals(id)) {
-                notices.sendAbout(member, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
+                securityChanges.reportAbout(
+                        member, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
                 recovery.recover(member);
             }
             return true;

@@ -16,7 +16,7 @@ import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
-import com.winemall.user.member.SecurityNotices;
+import com.winemall.user.member.SecurityChanges;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.Revocations;
@@ -38,7 +38,7 @@ class StaffRoles {
     private static final Duration INVITED_FOR = Duration.ofDays(7);
 
     private final AccountRecovery recovery;
-    private final SecurityNotices notices;
+    private final SecurityChanges securityChanges;
     private final Passkeys passkeys;
     private final Administrators administrators;
     private final Members members;
@@ -53,7 +53,7 @@ class StaffRoles {
 
     StaffRoles(
             AccountRecovery recovery,
-            SecurityNotices notices,
+            SecurityChanges securityChanges,
             Passkeys passkeys,
             Administrators administrators,
             Members members,
@@ -66,7 +66,7 @@ class StaffRoles {
             FreshIds ids,
             Clock clock) {
         this.recovery = recovery;
-        this.notices = notices;
+        this.securityChanges = securityChanges;
         this.passkeys = passkeys;
         this.administrators = administrators;
         this.members = members;
@@ -91,10 +91,12 @@ class StaffRoles {
                 members.findLockedByEmailKey(email.key())
                         .orElseGet(() -> register(invitedBy, email, unknownPasswordHash));
         if (member.role() == Role.CUSTOMER) {
-            notices.sendAbout(member, SecurityChange.STAFF_INVITED, invitedBy, List.of(role));
+            securityChanges.reportAbout(
+                    member, SecurityChange.STAFF_INVITED, invitedBy, List.of(role));
             sendInvitation(invitedBy, member, role);
         } else if (member.role() != role) {
-            notices.sendAbout(member, SecurityChange.ROLE_CHANGED, invitedBy, List.of(role));
+            securityChanges.reportAbout(
+                    member, SecurityChange.ROLE_CHANGED, invitedBy, List.of(role));
             change(member, role, invitedBy);
         }
         return member;
@@ -165,7 +167,7 @@ class StaffRoles {
         }
         boolean wasStaff = member.role() != Role.CUSTOMER;
         if (wasStaff) {
-            notices.sendAbout(member, SecurityChange.ROLE_REMOVED, removedBy, List.of());
+            securityChanges.reportAbout(member, SecurityChange.ROLE_REMOVED, removedBy, List.of());
             change(member, Role.CUSTOMER, removedBy);
         }
 

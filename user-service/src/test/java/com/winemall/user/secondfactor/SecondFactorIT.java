@@ -14,7 +14,7 @@ import com.winemall.user.Api.Answer;
 import com.winemall.user.Device;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.member.Members;
-import com.winemall.user.member.SecurityNotices;
+import com.winemall.user.member.SecurityChanges;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secondfactor.SecondFactors.SecondFactorSettings;
@@ -40,7 +40,7 @@ class SecondFactorIT {
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private final AccountRecovery recovery;
-    private final SecurityNotices notices;
+    private final SecurityChanges securityChanges;
     private final Passkeys passkeys;
     private final Api api;
     private final TestClock clock;
@@ -53,7 +53,7 @@ class SecondFactorIT {
 
     SecondFactorIT(
             AccountRecovery recovery,
-            SecurityNotices notices,
+            SecurityChanges securityChanges,
             Passkeys passkeys,
             Api api,
             TestClock clock,
@@ -64,7 +64,7 @@ class SecondFactorIT {
             ServiceSecret secret,
             TransactionOperations transaction) {
         this.recovery = recovery;
-        this.notices = notices;
+        this.securityChanges = securityChanges;
         this.passkeys = passkeys;
         this.api = api;
         this.clock = clock;
@@ -242,7 +242,7 @@ class SecondFactorIT {
         var settings = new SecondFactorSettings(requiredForStaff);
         return new SecondFactors(
                 recovery,
-                notices,
+                securityChanges,
                 passkeys,
                 jdbc,
                 attempts,

@@ -14,20 +14,20 @@ import org.springframework.transaction.annotation.Transactional;
 /// Has notification-service tell all administrators of a change, if the change commits.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class SecurityNotices {
+public class SecurityChanges {
 
     private final Members members;
     private final MemberEvents events;
     private final Clock clock;
 
-    SecurityNotices(Members members, MemberEvents events, Clock clock) {
+    SecurityChanges(Members members, MemberEvents events, Clock clock) {
         this.members = members;
         this.events = events;
         this.clock = clock;
     }
 
     /// [SecurityChangeMade] describes the parameters.
-    public void send(
+    public void report(
             SecurityChange change, CustomerId by, List<String> subjects, List<Role> roles) {
         publish(change, by, subjects, roles, null);
     }
@@ -36,7 +36,7 @@ public class SecurityNotices {
     /// intruder would otherwise remove all others first.
     ///
     /// @param member before the change
-    public void sendAbout(Member member, SecurityChange change, CustomerId by, List<Role> roles) {
+    public void reportAbout(Member member, SecurityChange change, CustomerId by, List<Role> roles) {
         publish(
                 change,
                 by,
