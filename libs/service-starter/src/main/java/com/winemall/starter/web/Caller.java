@@ -53,6 +53,11 @@ public record Caller(
         return roles.contains(role) || roles.contains(Role.ADMIN);
     }
 
+    /// Whether the caller may read who has bought an order, and how it was paid. CELLAR may not.
+    public boolean maySeeBuyersAndPayments() {
+        return has(Role.SUPPORT) || has(Role.ACCOUNTING);
+    }
+
     /// How a log names the member of staff who has decided something.
     public String nameAndId() {
         return name + " (" + id + ")";

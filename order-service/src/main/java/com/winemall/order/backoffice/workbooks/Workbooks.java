@@ -5,7 +5,6 @@ import com.winemall.order.shop.Skus;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
-import com.winemall.tokens.Role;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import org.springframework.http.HttpHeaders;
@@ -46,7 +45,7 @@ public class Workbooks {
                 members,
                 skus,
                 request.getHeader(HttpHeaders.AUTHORIZATION),
-                caller.has(Role.SUPPORT) || caller.has(Role.ACCOUNTING));
+                caller.maySeeBuyersAndPayments());
     }
 
     /// Writes the sheets of a workbook.

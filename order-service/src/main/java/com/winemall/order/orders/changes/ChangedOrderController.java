@@ -16,7 +16,6 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -105,10 +104,7 @@ class ChangedOrderController {
             return List.of();
         }
         var ids = Set.copyOf(changed);
-        Map<OrderId, Payment> paid =
-                reader.has(Role.SUPPORT) || reader.has(Role.ACCOUNTING)
-                        ? payments.of(ids)
-                        : Map.of();
+        Map<OrderId, Payment> paid = reader.maySeeBuyersAndPayments() ? payments.of(ids) : Map.of();
         var refunded = refunds.of(ids).stream().collect(Collectors.groupingBy(Refund::orderId));
         var reduced =
                 reductions.of(ids).stream()
