@@ -4,7 +4,6 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -20,13 +19,12 @@ class AccountBlocks {
     }
 
     void record(List<CustomerChanged> changes) {
-        var byBlock =
-                changes.stream()
-                        .collect(
-                                Collectors.partitioningBy(
-                                        it -> Boolean.TRUE.equals(it.membership().blocked())));
-        byBlock.getOrDefault(true, List.of()).forEach(this::begin);
-        end(byBlock.getOrDefault(false, List.of()));
+        changes.stream().filter(AccountBlocks::isBlocked).forEach(this::begin);
+        end(changes.stream().filter(it -> !isBlocked(it)).toList());
+    }
+
+    private static boolean isBlocked(CustomerChanged change) {
+        return Boolean.TRUE.equals(change.membership().blocked());
     }
 
     private void begin(CustomerChanged change) {

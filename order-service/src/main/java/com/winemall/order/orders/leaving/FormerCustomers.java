@@ -4,12 +4,8 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.Contact;
-import com.winemall.contracts.user.UserEvent;
-import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.admission.Departures;
 import com.winemall.order.orders.OrderBatches;
@@ -17,7 +13,6 @@ import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.settings.Retention;
 import com.winemall.starter.idempotency.Leftovers;
-import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -37,10 +32,8 @@ import org.springframework.stereotype.Component;
 /// It also deletes the addresses and notes in their orders, reductions and refunds. For paid
 /// orders, this happens when the retention period for contracts is over, and for other orders at
 /// once.
-///
-/// As the only listener for events of members, it passes their changes on to [AccountBlocks].
 @Component
-class FormerCustomers extends BatchListener<UserEvent> {
+class FormerCustomers {
 
     private static final Logger log = LoggerFactory.getLogger(FormerCustomers.class);
 
@@ -76,7 +69,6 @@ class FormerCustomers extends BatchListener<UserEvent> {
     private final OrderBatches batches;
     private final Departures departures;
     private final FormerContacts contacts;
-    private final AccountBlocks blocks;
     private final RaisedLimits limits;
     private final Leftovers leftovers;
     private final Retention retention;
@@ -87,35 +79,21 @@ class FormerCustomers extends BatchListener<UserEvent> {
             OrderBatches batches,
             Departures departures,
             FormerContacts contacts,
-            AccountBlocks blocks,
             RaisedLimits limits,
             Leftovers leftovers,
             Retention retention,
             Clock clock) {
-        super(Topics.USER_EVENTS, "leaving");
         this.jdbc = jdbc;
         this.batches = batches;
         this.departures = departures;
         this.contacts = contacts;
-        this.blocks = blocks;
         this.limits = limits;
         this.leftovers = leftovers;
         this.retention = retention;
         this.clock = clock;
     }
 
-    @Override
-    public boolean listensFor(Class<? extends Message> type) {
-        return type == CustomerLeft.class || type == CustomerChanged.class;
-    }
-
-    @Override
-    protected void handle(List<UserEvent> events) {
-        blocks.record(only(CustomerChanged.class, events));
-        var left = only(CustomerLeft.class, events);
-        if (left.isEmpty()) {
-            return;
-        }
+    void handle(List<CustomerLeft> left) {
         add(left);
         var customers = left.stream().map(customer -> customer.customerId().value()).toList();
         cancel(

@@ -1,0 +1,41 @@
+package com.winemall.order.orders.leaving;
+
+import com.winemall.contracts.Message;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerChanged;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.starter.messaging.BatchListener;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Learns which accounts were blocked or deleted.
+@Component
+class UserEventListener extends BatchListener<UserEvent> {
+
+    /// The consumer group and the topic of dead letters have had this name since version 1.0.0.
+    private static final String NAME = "leaving";
+
+    private final AccountBlocks blocks;
+    private final FormerCustomers formerCustomers;
+
+    UserEventListener(AccountBlocks blocks, FormerCustomers formerCustomers) {
+        super(Topics.USER_EVENTS, NAME);
+        this.blocks = blocks;
+        this.formerCustomers = formerCustomers;
+    }
+
+    @Override
+    public boolean listensFor(Class<? extends Message> type) {
+        return type == CustomerLeft.class || type == CustomerChanged.class;
+    }
+
+    @Override
+    protected void handle(List<UserEvent> events) {
+        blocks.record(only(CustomerChanged.class, events));
+        var left = only(CustomerLeft.class, events);
+        if (!left.isEmpty()) {
+            formerCustomers.handle(left);
+        }
+    }
+}
