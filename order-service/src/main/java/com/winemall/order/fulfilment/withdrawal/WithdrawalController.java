@@ -7,6 +7,7 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.ShopCalendar;
 import com.winemall.order.orders.Withdrawals;
+import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.orders.core.Withdrawal.Status;
@@ -138,18 +139,13 @@ class WithdrawalController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void end(Caller caller, @PathVariable UUID id) {
         Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
-        done(
-                orderOf(id)
-                        .flatMap(order ->
-                                batches.change(
-                                        order,
-                                        isOwn.or(_ ->
-                                                caller.has(Role.CELLAR)
-                                                        || caller.has(Role.SUPPORT)),
-                                        it ->
-                                                isOwn.test(it.order())
-                                                        ? it.withdrawals().end(id)
-                                                        : it.withdrawals().refuse(id, null))));
+        var mayEnd = isOwn.or(_ -> caller.has(Role.CELLAR) || caller.has(Role.SUPPORT));
+        Function<LockedOrder, Outcome> rule =
+                it ->
+                        isOwn.test(it.order())
+                                ? it.withdrawals().end(id)
+                                : it.withdrawals().refuse(id, null);
+        done(orderOf(id).flatMap(order -> batches.change(order, mayEnd, rule)));
     }
 
     private Optional<Outcome> byStaff(UUID id, Function<WithdrawalRules, Outcome> rule) {
