@@ -106,7 +106,7 @@ public class OrderBatches {
                 id,
                 _ -> true,
                 it -> {
-                    duties.checkCallOfStaff(it.order().customerId());
+                    duties.requireNotBarredFrom(it.order().customerId());
                     return rule.apply(it);
                 });
     }

@@ -7,12 +7,13 @@ import com.winemall.contracts.CustomerId;
 /// orders of its own, and only an administrator can create one.
 ///
 /// [OrderBatches#change] applies this rule, so a new call of staff needs no code for it. The caller
-/// is that of this thread's request; timers and consumers have none, and are never refused.
+/// is that of this thread's request; timers and consumers have none, and are never refused. This is
+/// an interface because the root of `orders` must not know HTTP.
 public interface SeparationOfDuties {
 
     /// Returns whether the caller is staff who must leave this customer's orders to a colleague.
     boolean barsCallerFrom(CustomerId customer);
 
-    /// Checks a call that only staff can make, and throws the problem `OWN_ORDER` to refuse it.
-    void checkCallOfStaff(CustomerId customer);
+    /// Throws the problem `OWN_ORDER` if this rule [bars the caller][#barsCallerFrom].
+    void requireNotBarredFrom(CustomerId customer);
 }

@@ -87,7 +87,7 @@ class CustomerOrderController {
                     "termsVersion", "must be absent: the customer accepts the terms when paying");
         }
         var customer = new CustomerId(id);
-        duties.checkCallOfStaff(customer);
+        duties.requireNotBarredFrom(customer);
         requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
         var order = newOrders.of(body, customer, new Order.Staff(staff.id(), staff.name()));
         var accepted =

@@ -20,7 +20,7 @@ class TokenSeparationOfDuties implements SeparationOfDuties {
     }
 
     @Override
-    public void checkCallOfStaff(CustomerId customer) {
+    public void requireNotBarredFrom(CustomerId customer) {
         if (barsCallerFrom(customer)) {
             throw new ProblemException(
                     OrderProblem.OWN_ORDER,
