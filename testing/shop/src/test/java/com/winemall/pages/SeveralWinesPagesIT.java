@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
-import com.winemall.local.demo.BallotVerifier;
+import com.winemall.local.demo.VerifyBallotScript;
 import com.winemall.shop.Sale;
 import com.winemall.shop.Shopper;
 import com.winemall.shop.Wine;
@@ -164,7 +164,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
     @Test
     void a_customer_wins_one_wine_loses_the_second_and_checks_both_with_the_mailed_receipt()
             throws Exception {
-        assumeTrue(BallotVerifier.canRun(), "Install Node.js to run the verifier");
+        assumeTrue(VerifyBallotScript.canRun(), "Install Node.js to run the verifier");
         var ballot = openBallot(Map.of(), 3, 1);
         open(ballot);
         choose(3, 3);
@@ -185,14 +185,14 @@ class SeveralWinesPagesIT extends ShoppingTest {
         var outcomes =
                 eventually().until(() -> download(ballot, "outcomes"), it -> it.contains("PAID"));
         var evidence =
-                new BallotVerifier.Evidence(
+                new VerifyBallotScript.Evidence(
                         listed.toString(),
                         download(ballot, "lots"),
                         download(ballot, "admissions"),
                         outcomes,
                         merchant.read("/api/events/receipt-keys").toString(),
                         link.substring(link.indexOf('=') + 1));
-        var verdict = new BallotVerifier(Path.of("../..")).verify(evidence);
+        var verdict = new VerifyBallotScript(Path.of("../..")).verify(evidence);
         assertThat(verdict.words())
                 .contains(
                         "Your lot is in the list",

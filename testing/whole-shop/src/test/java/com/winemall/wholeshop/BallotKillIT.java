@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.demo.BallotDemo;
-import com.winemall.local.demo.BallotVerifier;
+import com.winemall.local.demo.VerifyBallotScript;
 import com.winemall.local.parts.Part;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,7 +20,7 @@ class BallotKillIT {
 
     @Test
     void a_draw_that_is_killed_ends_with_the_orders_that_the_verifier_computes() throws Exception {
-        assumeTrue(BallotVerifier.canRun(), "Install Node.js to run the verifier");
+        assumeTrue(VerifyBallotScript.canRun(), "Install Node.js to run the verifier");
         var instances = MALL.parts().instances("order-service");
         var report = new StringWriter();
 
@@ -28,7 +28,7 @@ class BallotKillIT {
                 new BallotDemo(
                                 MALL.client(),
                                 MALL.admin(),
-                                new BallotVerifier(MALL.home().project()),
+                                new VerifyBallotScript(MALL.home().project()),
                                 () -> instances.forEach(Part::kill),
                                 () -> MALL.starting().start(instances),
                                 new PrintWriter(report))

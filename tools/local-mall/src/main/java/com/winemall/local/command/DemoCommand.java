@@ -9,7 +9,6 @@ import com.winemall.local.client.MallClient;
 import com.winemall.local.client.SignUps;
 import com.winemall.local.demo.AllocationDemo;
 import com.winemall.local.demo.BallotDemo;
-import com.winemall.local.demo.BallotVerifier;
 import com.winemall.local.demo.BotsDemo;
 import com.winemall.local.demo.CounterDemo;
 import com.winemall.local.demo.CouponDemo;
@@ -18,6 +17,7 @@ import com.winemall.local.demo.PickupDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SaleEventDemo;
 import com.winemall.local.demo.SoakDemo;
+import com.winemall.local.demo.VerifyBallotScript;
 import com.winemall.local.parts.JvmUsage;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
@@ -230,7 +230,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + " down at first, and order-service is killed during the draw. The"
                             + " orders are those that the verifier computes. Needs Node.js.")
     int ballot() throws InterruptedException, IOException, SQLException {
-        if (!BallotVerifier.canRun()) {
+        if (!VerifyBallotScript.canRun()) {
             throw new Failure(
                     "The verifier of ballots needs Node.js 20 or newer. Install it first.");
         }
@@ -240,7 +240,7 @@ public final class DemoCommand implements Callable<Integer> {
                 new BallotDemo(
                                 context.mall(),
                                 context.adminToken(),
-                                new BallotVerifier(context.home().project()),
+                                new VerifyBallotScript(context.home().project()),
                                 () -> instances.forEach(Part::kill),
                                 () -> instances.forEach(it -> restart(context, it)),
                                 out())

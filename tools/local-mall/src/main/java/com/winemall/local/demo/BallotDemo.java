@@ -5,7 +5,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
-import com.winemall.local.demo.BallotVerifier.Place;
+import com.winemall.local.demo.VerifyBallotScript.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
@@ -46,7 +46,7 @@ public final class BallotDemo extends Demo {
     private static final Duration TIME_TO_PAY = Duration.ofSeconds(40);
 
     private final MallClient beacon = new MallClient(Addresses.BEACON);
-    private final BallotVerifier verifier;
+    private final VerifyBallotScript verifier;
     private final Runnable kill;
     private final Runnable restart;
 
@@ -64,7 +64,7 @@ public final class BallotDemo extends Demo {
     public BallotDemo(
             MallClient mall,
             String adminToken,
-            BallotVerifier verifier,
+            VerifyBallotScript verifier,
             Runnable kill,
             Runnable restart,
             PrintWriter out) {
@@ -277,10 +277,10 @@ public final class BallotDemo extends Demo {
         return read(path() + "/outcomes").asString("");
     }
 
-    private BallotVerifier.Verdict verify(JsonNode listed, String outcomes)
+    private VerifyBallotScript.Verdict verify(JsonNode listed, String outcomes)
             throws IOException, InterruptedException {
         return verifier.verify(
-                new BallotVerifier.Evidence(
+                new VerifyBallotScript.Evidence(
                         listed.toString(),
                         read(path() + "/lots").asString(),
                         read(path() + "/admissions").asString(),
@@ -419,7 +419,7 @@ public final class BallotDemo extends Demo {
     }
 
     private String personOf(Customer customer) {
-        return BallotVerifier.person(id, customer.id());
+        return VerifyBallotScript.person(id, customer.id());
     }
 
     private Customer customerAt(Place place) {

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// Runs the published verifier of ballots.
+/// Runs `docs/verify-ballot.mjs`, the published verifier of ballots.
 ///
 /// @param project the root of the repository
-public record BallotVerifier(Path project) {
+public record VerifyBallotScript(Path project) {
 
     /// What an entrant has saved, each as the shop has sent it.
     ///
