@@ -130,7 +130,7 @@ class AllocationPagesIT extends ShoppingTest {
         merchant.login()
                 .post(
                         "/api/customer-groups/" + group + "/members",
-                        Map.of("add", List.of(idOf(customer))))
+                        Map.of("add", List.of(customer.id())))
                 .expect(204);
         openAsAdministrator(console);
         var list = page.getByLabel("Paste from your spreadsheet");

@@ -123,10 +123,10 @@ abstract class BrowserTest {
     ///
     /// @param role `CELLAR`, `SUPPORT` or `ADMIN`
     Login newStaff(String role) {
-        var member = shop.newShopper().login();
-        var path = "/api/staff/" + member.get("/api/users/me").body().get("id").asString();
+        var member = shop.newShopper();
+        var path = "/api/staff/" + member.id();
         merchant.afterTest(() -> merchant.login().delete(path).expect(204, 404));
-        return giveRole(member, role);
+        return giveRole(member.login(), role);
     }
 
     /// Invites a member to a role, and returns a login that has it.
@@ -187,10 +187,6 @@ abstract class BrowserTest {
     /// The shop refuses a number that a parcel of another customer has.
     static String newTrackingNumber() {
         return Long.toString(new Random().nextLong(600_000_000_000L, 700_000_000_000L));
-    }
-
-    static String idOf(Shopper customer) {
-        return customer.login().get("/api/users/me").expect(200).body().get("id").asString();
     }
 
     /// Returns the number by which pages and mails name an order.

@@ -153,7 +153,7 @@ class ConsoleIT extends ConsoleTest {
                         "/console/orders/" + paid.id(),
                         "/console/packing/" + paid.id(),
                         "/console/packing/slips?q=" + wine.id(),
-                        "/console/customers/" + idOf(customer),
+                        "/console/customers/" + customer.id(),
                         "/console/events/plan/" + planned.id(),
                         "/console/events/" + planned.id(),
                         "/console/events/" + release.id(),

@@ -104,7 +104,7 @@ abstract class ConsoleTest extends BrowserTest {
     /// Returns the address of a member whom the test may invite. The invitation ends with the test.
     String newColleague() {
         var member = shop.newShopper();
-        var path = "/api/staff/" + idOf(member);
+        var path = "/api/staff/" + member.id();
         merchant.afterTest(() -> merchant.login().delete(path).expect(204, 404));
         return member.login().email();
     }

@@ -98,7 +98,7 @@ class CustomerPagesIT extends ConsoleTest {
     @Test
     void staff_block_and_unblock_a_customer() {
         var customer = shop.newShopper();
-        openAs("SUPPORT", "/console/customers/" + idOf(customer));
+        openAs("SUPPORT", "/console/customers/" + customer.id());
         var notice = page.getByText(STAFF_NAME + " blocked this account");
 
         button("Block the account").click();

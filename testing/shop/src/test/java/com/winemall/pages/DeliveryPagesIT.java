@@ -395,7 +395,7 @@ class DeliveryPagesIT extends ShoppingTest {
         var cancelled = paid();
         paid();
         var number = newTrackingNumber();
-        openAs("CELLAR", "/console/packing?q=" + idOf(customer));
+        openAs("CELLAR", "/console/packing?q=" + customer.id());
         page.getByLabel("Tracking number").first().fill(newTrackingNumber());
         page.getByLabel("Tracking number").last().fill(number);
         page.getByLabel("Carrier").fill("CJ");
@@ -440,8 +440,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(Accessibility.faults(page, address, own, "ko", ColorScheme.LIGHT)).isEmpty();
 
         logIn(newStaff("CELLAR"));
-        var console =
-                List.of("/console/packing?q=" + idOf(customer), "/console" + pageOf(shipping));
+        var console = List.of("/console/packing?q=" + customer.id(), "/console" + pageOf(shipping));
         assertThat(Accessibility.faults(page, address, console, "ko", ColorScheme.LIGHT)).isEmpty();
     }
 

@@ -197,7 +197,7 @@ class DeskPagesIT extends ConsoleTest {
                     route.abort();
                 },
                 new Page.RouteOptions().setTimes(1));
-        openAs("SUPPORT", "/console/customers/" + idOf(caller));
+        openAs("SUPPORT", "/console/customers/" + caller.id());
 
         page.getByLabel("Find a wine").fill(title);
         press(button(title), "Enter");

@@ -63,7 +63,7 @@ class PossibleOrdersIT extends ShoppingTest {
         realSaga = merchant.read("/api/sagas/" + real.id());
         new ClassPathResource("possible-orders.jsonl")
                 .getContentAsString(UTF_8)
-                .replace(CUSTOMER, idOf(customer))
+                .replace(CUSTOMER, customer.id())
                 .replace(WINE, wine.id())
                 .lines()
                 .forEach(line -> add(JsonMapper.shared().readValue(line, Possible.class)));

@@ -22,7 +22,7 @@ class SettingsPagesIT extends ConsoleTest {
     void an_editor_cannot_overwrite_a_colleagues_change_and_the_history_has_both() {
         restoreAfterTest("delivery", "pickup", "region");
         var lee = newCustomer("Lee");
-        var staffPath = "/api/staff/" + idOf(lee);
+        var staffPath = "/api/staff/" + lee.id();
         merchant.afterTest(() -> merchant.login().delete(staffPath).expect(204));
         var colleague = giveRole(lee.login(), "ADMIN");
         openAsAdministrator("/console/settings/delivery");

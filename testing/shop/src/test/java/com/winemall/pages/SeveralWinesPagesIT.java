@@ -257,10 +257,9 @@ class SeveralWinesPagesIT extends ShoppingTest {
                                 "endsAt",
                                 shop.now().plus(Duration.ofHours(4))));
         customer.enter(ballot).expect(202);
-        var id = customer.login().get("/api/users/me").expect(200).body().get("id").asString();
         merchant.login()
                 .put(
-                        ballot.path() + "/exclusions/" + id,
+                        ballot.path() + "/exclusions/" + customer.id(),
                         Map.of("reason", "Two accounts have the same card."))
                 .expect(204);
 

@@ -28,6 +28,10 @@ public final class Shopper {
         return login;
     }
 
+    public String id() {
+        return login.get("/api/users/me").expect(200).body().get("id").asString();
+    }
+
     /// Orders bottles, and returns when the shop has decided about the order.
     public Order order(Wine wine, int bottles) {
         return order(wine, bottles, Map.of());

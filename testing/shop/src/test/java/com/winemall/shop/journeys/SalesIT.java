@@ -143,10 +143,9 @@ class SalesIT extends Journey {
                         .collect(Collectors.toMap(it -> outcomeOf(it.entryIn(ballot)), it -> it));
         var winner = byOutcome.get("ADMITTED");
         var unpaid = awaitAdmission(winner, ballot).awaitStatus("NOTPAYED");
-        var winnerId = winner.login().get("/api/users/me").body().get("id").asString();
 
         merchant.login()
-                .put("/api/users/" + winnerId + "/block", Map.of("reason", "A friend is next"))
+                .put("/api/users/" + winner.id() + "/block", Map.of("reason", "A friend is next"))
                 .expect(204);
         letLapse(unpaid);
 
