@@ -25,7 +25,7 @@ user-service:
 product-service:
   port: 8082
   database: products
-  calls: [user-service]
+  calls: [user-service, order-service]
   secrets: [WINEMALL_SERVICEKEYS, WINEMALL_REPLENISHMENT_DELIVERIES_SECRET]
   providers:
     - WINEMALL_REPLENISHMENT_FACTORY_URL=.+

@@ -159,6 +159,31 @@ class CounterSaleIT {
         awaitShort(wine);
     }
 
+    @Test
+    void a_write_off_that_crosses_the_counter_takes_the_next_claims_and_takes_them_once() {
+        var wine = wines.add(4);
+        var one = new OrderLine(wine, 1);
+        var sale = new SaleId(UUID.randomUUID());
+        var paid = new OrderId(UUID.randomUUID());
+        var unpaid = new OrderId(UUID.randomUUID());
+        commands.handle(
+                List.of(
+                        Asked.allot(sale, wine, 3, null, 1),
+                        Asked.reserve(unpaid, null, one),
+                        Asked.reserve(paid, sale, one),
+                        Asked.commit(paid, one)));
+        counter.handle(wine, 2, "receipt 1");
+
+        commands.handle(List.of(Asked.reduce(sale, 0, 2)));
+
+        replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
+        awaitShort(wine, paid);
+        all_invariants_hold();
+        wines.receive(wine, 5, "delivery").expectStatus().isOk();
+        commands.handle(List.of(Asked.takeBack(paid, one), Asked.returnAllotment(sale, 2)));
+        assertThat(wines.stock(wine).available()).isEqualTo(5);
+    }
+
     @RepeatedTest(5)
     void a_concurrent_payment_either_fails_or_leaves_its_order_short() {
         var wine = wines.add(1);

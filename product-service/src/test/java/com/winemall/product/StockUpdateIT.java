@@ -1,5 +1,11 @@
 package com.winemall.product;
 
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.contracts.SaleId;
+import com.winemall.product.stock.StockCommandHandler;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,10 +55,14 @@ class StockUpdateIT {
     private final TestTopic<OrderEvent> orders = TestTopic.open(Topics.ORDER_EVENTS);
     private final RestTestClient http;
     private final OpenOrders openOrders;
+    private final RecordedDepartures departures;
+    private final StockCommandHandler stock;
     private final Wines wines;
     private final ProductId wine;
 
-    StockUpdateIT(@LocalServerPort int port, @Autowired OpenOrders openOrders) {
+    StockUpdateIT(@LocalServerPort int port, @Autowired OpenOrders openOrders, @Autowired RecordedDepartures departures, @Autowired StockCommandHandler stock) {
+        this.departures = departures;
+        this.stock = stock;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.openOrders = openOrders;
         this.wines = new Wines(http, TestTokens.admin(customer));
@@ -147,6 +157,125 @@ class StockUpdateIT {
         count(10, at.plusNanos(1000));
 
         assertOnHand(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_count_does_not_take_a_bottle_again_whose_hand_over_is_under_way(boolean arrivesFirst) {
+        var order = paid(1);
+        reserved(9);
+        departures.record(new Departure(order.value(), wine.value(), 1, true));
+        var collected = new OrderCollected(order, 6, customer, TestClock.now());
+
+        countAround(9, arrivesFirst, () -> collect(collected));
+
+        assertOnHand(9);
+        assertThat(wines.stock(wine).held()).isEqualTo(9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_count_does_not_add_a_bottle_again_whose_return_is_under_way(boolean arrivesFirst) {
+        var order = paid(1);
+        collect(order);
+        departures.record(new Departure(order.value(), wine.value(), 0, true));
+
+        countAround(10, arrivesFirst, () -> takeBack(order, false));
+
+        assertOnHand(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_count_does_not_take_a_bottle_again_whose_write_off_is_under_way(boolean arrivesFirst) {
+        var order = paid(1);
+        var sale = new SaleId(UUID.randomUUID());
+        stock.handle(List.of(Asked.allot(sale, wine, 3, null, 1)));
+        departures.record(new Departure(order.value(), wine.value(), 1, false));
+        departures.record(new Departure(sale.value(), wine.value(), 2, false));
+
+        countAround(
+                7,
+                arrivesFirst,
+                () -> {
+                    takeBack(order, true);
+                    stock.handle(List.of(Asked.reduce(sale, 0, 2)));
+                });
+
+        assertOnHand(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_count_finds_nothing_while_a_missing_bottle_is_written_off(boolean arrivesFirst) {
+        var order = paid(1);
+        paid(1);
+        sell("r-1", 10, TestClock.now());
+        departures.record(new Departure(order.value(), wine.value(), 1, false));
+
+        countAround(0, arrivesFirst, () -> takeBack(order, true));
+
+        wines.receive(wine, 5, "delivery").expectStatus().isOk();
+        assertOnHand(4);
+    }
+
+    /// Takes a correct count while a message is under way.
+    ///
+    /// @param arrivesFirst whether the message arrives before the count is sent
+    private void countAround(int units, boolean arrivesFirst, Runnable message) {
+        var at = TestClock.now();
+        if (arrivesFirst) {
+            message.run();
+        }
+        var body = Map.of("kind", "COUNT", "at", at.toString(), "lines", lines(units));
+        var answer = answer(post("", MediaType.APPLICATION_JSON, body));
+        assertThat(outcomes(answer)).isEqualTo("RECORDED");
+        assertThat(answer.get("wines")).isEmpty();
+        if (!arrivesFirst) {
+            message.run();
+        }
+    }
+
+    @Test
+    void a_mistyped_sale_and_its_correction_leave_the_stock_of_the_right_sale() {
+        paid(3);
+        sell("r-1", 20, TestClock.now());
+
+        sell("r-2", -4, TestClock.now());
+        sell("r-3", -14, TestClock.now());
+        assertOnHand(5);
+
+        sell("delivery", -6, TestClock.now());
+        assertOnHand(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"count", "correction", "day"})
+    void a_delivery_counts_in_full_once_the_bottles_that_were_found_are_confirmed(String by) {
+        sell("r-1", 12, TestClock.now());
+        switch (by) {
+            case "count" -> count(1, TestClock.now());
+            case "correction" -> correctBy(1);
+            default -> {
+                wines.receive(wine, 1, "pallet").expectStatus().isOk();
+                TestClock.RUNNING.advance(Duration.ofDays(1));
+            }
+        }
+
+        sell("delivery", -6, TestClock.now());
+
+        assertOnHand(7);
+    }
+
+    private void correctBy(int units) {
+        http.post()
+                .uri("/api/products/{id}/corrections", wine)
+                .header("Authorization", "Bearer " + till)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of("quantity", units, "reason", "Found"))
+                .exchange()
+                .expectStatus()
+                .isOk();
     }
 
     @Test
@@ -281,8 +410,12 @@ class StockUpdateIT {
     }
 
     private void collect(OrderId order) {
-        orders.send(new OrderCollected(order, 6, customer, TestClock.now()));
-        await().until(() -> !openOrders.all(wine).contains(order));
+        collect(new OrderCollected(order, 6, customer, TestClock.now()));
+    }
+
+    private void collect(OrderCollected event) {
+        orders.send(event);
+        await().until(() -> !openOrders.all(wine).contains(event.orderId()));
     }
 
     private void takeBack(OrderId order, boolean isWrittenOff) {

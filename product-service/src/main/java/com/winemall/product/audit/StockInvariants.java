@@ -79,14 +79,15 @@ class StockInvariants {
                 AuditRule.WRITE_OFF_IS_IN_LEDGER,
                 """
                 select a.sale_id,
-                       a.sale_id || ': written off ' || a.written_off || ', ledger ' || ledger.units
+                       a.sale_id || ': written off ' || booked || ', ledger ' || ledger.units
                 from stock_allotment a
+                cross join lateral (select a.written_off + a.written_off_elsewhere as booked) sale
                 cross join lateral (
                     select coalesce(-sum(m.quantity), 0) as units
                     from stock_movement m
                     where m.product_id = a.product_id and m.kind = 'CORRECTED'
                       and starts_with(m.reference, a.sale_id || '/')) ledger
-                where a.written_off > 0 and a.written_off <> ledger.units
+                where booked > 0 and booked <> ledger.units
                   and (:all or a.sale_id = any(:ids::uuid[]))
                 """);
     }

@@ -74,6 +74,9 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     /// @param givenBack units that the sale has returned to the stock while it was open; they are
     ///   not in `quantity`
     /// @param writtenOff units that were written off while it was open; they are not in `quantity`
+    /// @param writtenOffElsewhere further units that were written off when the counter had just
+    ///   taken the sale's rest, and were taken from other claims instead. The sale no longer counts
+    ///   on them, so it gives up as many of the units that come back to it
     /// @param taken units that were sold at the counter; they are not in `quantity`
     public record Units(
             ProductId productId,
@@ -81,6 +84,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
             long price,
             int givenBack,
             int writtenOff,
+            int writtenOffElsewhere,
             int taken,
             Promise promised) {
 
@@ -94,33 +98,43 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
             return givenBack + writtenOff;
         }
 
-        Units plus(int more) {
-            return new Units(
-                    productId, quantity + more, price, givenBack, writtenOff, taken, promised);
+        /// Returns the written-off units that the ledger has.
+        int booked() {
+            return writtenOff + writtenOffElsewhere;
         }
 
+        Units plus(int more) {
+            return new Units(
+                    productId, quantity + more, price, givenBack, writtenOff, writtenOffElsewhere, taken, promised);
+        }
+
+        /// Units that the sale no longer counts on go first, and do not make it smaller again.
         Units soldAtCounter(int sold) {
+            int spare = Math.min(sold, writtenOffElsewhere);
             return new Units(
                     productId,
                     quantity - sold,
                     price,
                     givenBack,
-                    writtenOff,
-                    taken + sold,
+                    writtenOff + spare,
+                    writtenOffElsewhere - spare,
+                    taken + sold - spare,
                     promised);
         }
 
         Units promising(Promise next) {
-            return new Units(productId, quantity, price, givenBack, writtenOff, taken, next);
+            return new Units(productId, quantity, price, givenBack, writtenOff, writtenOffElsewhere, taken, next);
         }
 
-        Units without(int back, int lost) {
+        /// @param newlyBooked written-off units that enter the ledger now
+        Units without(int back, int lost, int newlyBooked) {
             return new Units(
                     productId,
                     quantity - back - lost,
                     price,
                     givenBack + back,
                     writtenOff + lost,
+                    writtenOffElsewhere + newlyBooked - lost,
                     taken,
                     promised);
         }

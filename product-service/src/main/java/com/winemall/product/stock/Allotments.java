@@ -43,7 +43,7 @@ final class Allotments {
     AllotmentReply allot(AllotStock command, Stock stock) {
         long price = command.price() == null ? stock.price() : command.price();
         var units =
-                new Units(command.productId(), command.quantity(), price, 0, 0, 0, Promise.NONE);
+                new Units(command.productId(), command.quantity(), price, 0, 0, 0, 0, Promise.NONE);
         return put(command, new State.Open(units, command.quantity())).answer(command, stock);
     }
 
@@ -58,13 +58,13 @@ final class Allotments {
     }
 
     /// Takes units that no order has out of an open allotment.
-    void shrink(SaleId saleId, int givenBack, int writtenOff) {
+    void shrink(SaleId saleId, int givenBack, int writtenOff, int newlyBooked) {
         var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
         put(
                 allotment.to(
                         new State.Open(
-                                open.units().without(givenBack, writtenOff),
+                                open.units().without(givenBack, writtenOff, newlyBooked),
                                 open.rest() - givenBack - writtenOff)));
     }
 

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 public record Movement(
         ProductId productId, Kind kind, int quantity, String reference, @Nullable String reason) {
 
+    /// Begins the reference of units that have left the shop although the books did not have them.
+    public static final String FOUND = "found/";
+
     Movement(ProductId productId, Kind kind, int quantity, String reference) {
         this(productId, kind, quantity, reference, null);
     }

@@ -30,20 +30,20 @@ final class SaleStock {
     private final Map<ProductId, Stock> stocks;
     private final Allotments allotments;
     private final Earmarks earmarks;
+    private final Shortages shortages;
     private final ReservationQueue queue;
-    private final List<Movement> movements;
 
     SaleStock(
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             Earmarks earmarks,
-            ReservationQueue queue,
-            List<Movement> movements) {
+            Shortages shortages,
+            ReservationQueue queue) {
         this.stocks = stocks;
         this.allotments = allotments;
         this.earmarks = earmarks;
+        this.shortages = shortages;
         this.queue = queue;
-        this.movements = movements;
     }
 
     AllotmentReply earmark(EarmarkStock command) {
@@ -152,7 +152,9 @@ final class SaleStock {
     }
 
     /// Raises the units that an open allotment has given up to these totals, as far as no order has
-    /// them. Units are written off before the queue is served, so that no order gets them.
+    /// them. Units are written off before the queue is served, so that no order gets them. Those
+    /// that the counter has just taken are written off at the cost of the weakest claims, as if the
+    /// counter had come second (ADR 88).
     private void shrink(SaleId saleId, int givenBack, int writtenOff, @Nullable String reason) {
         var open = allotments.open(saleId);
         if (open == null) {
@@ -161,20 +163,25 @@ final class SaleStock {
         var units = open.units();
         int lost = Math.clamp((long) writtenOff - units.writtenOff(), 0, open.rest());
         int back = Math.clamp((long) givenBack - units.givenBack(), 0, open.rest() - lost);
-        if (lost + back > 0) {
-            allotments.shrink(saleId, back, lost);
+        int inLedger = Math.min(writtenOff, units.writtenOff() + lost + units.taken());
+        int due = Math.max(0, inLedger - units.booked());
+        if (lost + back + due == 0) {
+            return;
         }
-        if (lost > 0) {
-            StockBatch.loaded(stocks, units.productId()).writeOffHeld(lost);
-            movements.add(
+        var stock = StockBatch.loaded(stocks, units.productId());
+        allotments.shrink(saleId, back, lost, due);
+        stock.release(lost + back);
+        if (due > 0) {
+            shortages.take(
+                    stock,
                     new Movement(
                             units.productId(),
                             Movement.Kind.CORRECTED,
-                            -lost,
-                            saleId + "/written-off/" + (units.writtenOff() + lost),
+                            -due,
+                            saleId + "/written-off/" + inLedger,
                             Objects.requireNonNullElse(reason, WRITTEN_OFF)));
         }
-        release(units.productId(), back);
+        queue.serve(stock);
     }
 
     AllotmentReply takeBack(ReturnAllotment command) {

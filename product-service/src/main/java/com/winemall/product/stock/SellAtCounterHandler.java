@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Records that units have left the shop without an order. That has happened, so it is never
-/// refused (ADR 88). Each method returns empty if there is no such product.
+/// refused (ADR 88). A method that takes units returns empty if there is no such product.
 @Component
 @Transactional
 public class SellAtCounterHandler {
@@ -38,6 +38,16 @@ public class SellAtCounterHandler {
     public Optional<Taking> writeOff(
             ProductId productId, int units, String reference, String reason) {
         return take(new Movement(productId, Movement.Kind.CORRECTED, -units, reference, reason));
+    }
+
+    /// See [StockBatch#returnToCounter].
+    public void takeBack(ProductId productId, int units, int found, String reference) {
+        changes.changeAll(
+                Set.of(productId), batch -> batch.returnToCounter(productId, units, found, reference));
+        log.atInfo()
+                .addKeyValue("productId", productId)
+                .addKeyValue("quantity", units)
+                .log("stock taken back at the counter");
     }
 
     /// Returns what a sale would take now.
@@ -74,6 +84,6 @@ public class SellAtCounterHandler {
             return Optional.empty();
         }
         changes.store(swept);
-        return Optional.of(stocks.loadAllClaims(productId, now));
+        return Optional.of(stocks.load(Set.of(productId), Set.of(), Set.of(), true, now));
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.product.stock;
 
+import java.util.stream.Stream;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -48,16 +49,24 @@ final class Shortages {
     void load(Stock stock, Collection<Hold> paid) {
         unsent.put(
                 stock.productId(),
-                paid.stream()
-                        .filter(hold -> hold.productId().equals(stock.productId()))
-                        .sorted(Comparator.comparing(Hold::orderId).reversed())
-                        .toList());
+                newestFirst(paid.stream().filter(hold -> hold.productId().equals(stock.productId()))));
         settle(stock);
     }
 
-    /// Takes units from those on hand, and then from paid orders.
-    Taking take(Stock stock, int units, String reference) {
-        var onHand = takeOnHand(stock, units);
+    /// Notes an order that was paid in this batch.
+    void add(Hold paid) {
+        unsent.computeIfPresent(
+                paid.productId(),
+                (_, others) -> newestFirst(Stream.concat(others.stream(), Stream.of(paid))));
+    }
+
+    private static List<Hold> newestFirst(Stream<Hold> paid) {
+        return paid.sorted(Comparator.comparing(Hold::orderId).reversed()).toList();
+    }
+
+    /// Takes the units of a loss from those on hand, and then from paid orders, and books it.
+    Taking take(Stock stock, Movement loss) {
+        var onHand = takeOnHand(stock, -loss.quantity());
         var paid = lacking(stock, stock.missing(), onHand.unknown());
         int unknown = onHand.unknown() - sum(paid);
         if (unknown > 0) {
@@ -66,10 +75,11 @@ final class Shortages {
                             stock.productId(),
                             Movement.Kind.CORRECTED,
                             unknown,
-                            "found/" + reference,
+                            Movement.FOUND + loss.kind() + "/" + loss.reference(),
                             NOT_IN_BOOKS));
         }
         book(stock, sum(paid));
+        movements.add(loss);
         return new Taking(onHand.free(), onHand.sales(), onHand.unpaidOrders(), paid, unknown);
     }
 
@@ -77,19 +87,23 @@ final class Shortages {
     /// orders that are short now.
     void settle(Stock stock) {
         var before = unsent.get(stock.productId());
-        if (before == null || stock.missing() == 0) {
+        if (before == null) {
             return;
         }
         var current = before.stream().map(holds::current).toList();
         unsent.put(stock.productId(), current);
+        if (stock.missing() == 0) {
+            return;
+        }
         // Staff may cancel an order without returning its bottle, because that bottle is not there.
         forgive(
                 stock,
                 Math.min(stock.missing(), writtenOff(current) - writtenOff(before)),
+                "",
                 WRITTEN_OFF);
         book(stock, takeOnHand(stock, stock.missing()).unknown() - stock.missing());
         var lacking = lacking(stock, 0, stock.missing());
-        forgive(stock, stock.missing() - sum(lacking), NOT_IN_BOOKS);
+        forgive(stock, stock.missing() - sum(lacking), Movement.FOUND, NOT_IN_BOOKS);
         announce(stock, lacking.stream().map(FromOrder::orderId).toList());
     }
 
@@ -114,7 +128,7 @@ final class Shortages {
         return orders;
     }
 
-    private void forgive(Stock stock, int units, String reason) {
+    private void forgive(Stock stock, int units, String prefix, String reason) {
         if (units > 0) {
             book(stock, -units);
             movements.add(
@@ -122,7 +136,7 @@ final class Shortages {
                             stock.productId(),
                             Movement.Kind.CORRECTED,
                             units,
-                            reference(stock),
+                            prefix + reference(stock),
                             reason));
         }
     }

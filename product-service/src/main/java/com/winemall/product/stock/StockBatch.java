@@ -81,7 +81,7 @@ public final class StockBatch {
         this.shortages = new Shortages(now, this.allotments, this.earmarks, this.holds, movements);
         this.queue = new ReservationQueue(shortages, now, this.holds, this.earmarks);
         this.saleStock =
-                new SaleStock(this.stocks, this.allotments, this.earmarks, queue, movements);
+                new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, queue);
         this.reservations = new Reservations(now, this.stocks, this.allotments, this.holds);
         this.returns = new Returns(this.stocks, this.allotments, this.holds, this.queue, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
@@ -90,7 +90,7 @@ public final class StockBatch {
     }
 
     /// Adds the holds of paid orders that are still in the shop. They are needed, before any
-    /// change, for products that have a [Deficit] or are sold at the counter.
+    /// change, for products that have a [Deficit], are sold at the counter or are written off by a sale.
     public void loadUnsent(Collection<Hold> paid) {
         stocks.values().forEach(stock -> shortages.load(stock, paid));
     }
@@ -202,13 +202,30 @@ public final class StockBatch {
         return take(new Movement(productId, Movement.Kind.COUNTER, -units, reference));
     }
 
+    /// Adds units that a till reports, such as those of a voided sale. They first undo the units
+    /// that were booked as found, so that voiding a mistyped sale does not add bottles (ADR 88).
+    ///
+    /// @param found units that recent sales have booked as found, and that are not undone
+    /// @param reference of the report, which the caller knows to be new
+    public void returnToCounter(ProductId productId, int units, int found, String reference) {
+        var stock = stock(productId);
+        int undone = Math.clamp(found, 0, units);
+        stock.receive(units - undone);
+        var kind = Movement.Kind.CORRECTED;
+        movements.add(new Movement(productId, kind, units, reference, "Reported by a till"));
+        if (undone > 0) {
+            var reason = "The till had sold more than the books said";
+            movements.add(new Movement(productId, kind, -undone, Movement.FOUND + reference, reason));
+        }
+        queue.serve(stock);
+    }
+
     Taking take(Movement loss) {
         if (loss.quantity() >= 0) {
             throw new IllegalArgumentException(loss + " takes no units");
         }
         var stock = stock(loss.productId());
-        var taking = shortages.take(stock, -loss.quantity(), loss.kind() + "/" + loss.reference());
-        movements.add(loss);
+        var taking = shortages.take(stock, loss);
         queue.serve(stock);
         return taking;
     }
@@ -237,7 +254,9 @@ public final class StockBatch {
             if (hold.state() instanceof State.Held(var until)) {
                 stock(hold.productId()).sell(hold.quantity());
                 movements.add(Movement.of(hold, Movement.Kind.SOLD, -hold.quantity()));
-                holds.put(hold.to(new State.Committed(until, 0, 0)));
+                var paid = hold.to(new State.Committed(until, 0, 0));
+                holds.put(paid);
+                shortages.add(paid);
             }
         }
         return new StockCommitted(command.commandId(), command.orderId());

@@ -117,6 +117,12 @@ public class StockCommandHandler {
                 }
             }
         }
-        return stocks.load(products, orders, sales, now);
+        boolean writesOff = commands.stream().anyMatch(StockCommandHandler::writesOff);
+        return stocks.load(products, orders, sales, writesOff, now);
+    }
+
+    private static boolean writesOff(ProductCommand command) {
+        return (command instanceof ReduceAllotment reduce && reduce.writtenOff() > 0)
+                || (command instanceof ReturnAllotment giveBack && giveBack.writtenOff() != null);
     }
 }

@@ -14,15 +14,18 @@ public interface Stocks {
     /// Locks the stock of these products and of the sales' allotments, ordered by product id, ends
     /// its expired holds, and reads the previous holds of the orders. An unknown product has no
     /// stock in the batch.
-    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now);
+    ///
+    /// @param withAllClaims whether to add all open allotments of these products, and all orders whose
+    ///   units are in the shop
+    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, boolean withAllClaims, Instant now);
+
+    default StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now) {
+        return load(products, orders, sales, false, now);
+    }
 
     default StockBatch load(Set<ProductId> products, Instant now) {
         return load(products, Set.of(), Set.of(), now);
     }
-
-    /// Loads a product with all its open allotments, and all orders whose units are in the shop.
-    /// The caller must have locked its stock.
-    StockBatch loadAllClaims(ProductId productId, Instant now);
 
     void store(StockBatch batch);
 

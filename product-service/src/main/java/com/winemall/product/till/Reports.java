@@ -1,5 +1,8 @@
 package com.winemall.product.till;
 
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import static com.winemall.starter.jdbc.SqlArrays.booleans;
+import com.winemall.product.stock.Movement;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -109,34 +112,81 @@ class Reports {
                 .update();
     }
 
+    /// Returns the units that were booked as found after this time, and are not undone. A count, or
+    /// a correction by staff, confirms the earlier ones.
+    int foundSince(ProductId wine, Instant time) {
+        return jdbc.sql(
+                        """
+                        select coalesce(sum(quantity), 0)
+                        from stock_movement
+                        where product_id = :wine and kind = 'CORRECTED' and starts_with(reference, :found)
+                          and at > greatest(
+                              :time,
+                              (select at from stock_report where product_id = :wine and kind = 'COUNT'),
+                              (select max(at) from stock_movement
+                               where product_id = :wine and kind = 'CORRECTED' and reference !~ '/'))
+                        """)
+                .param("wine", wine.value())
+                .param("found", Movement.FOUND)
+                .param("time", utc(time))
+                .query(Integer.class)
+                .single();
+    }
+
     /// Returns by how much the stock has to change to agree with a count. The shop should now have
     /// the counted units, plus those that have come in since, less those that have left. A payment
     /// or a cancellation moves no bottle, so it plays no part.
     ///
     /// This is one statement because hand-overs are stored without the stock's lock.
-    int changeFor(ProductId wine, Report count) {
+    ///
+    /// @param departures the orders and sales that have moved no units since the count. They
+    ///   replace what is stored about them, which may be missing or have arrived after the count
+    int changeFor(ProductId wine, Report count, List<Departure> departures) {
         return jdbc.sql(
                         """
+                        with departure as (
+                            select * from unnest(:ids::uuid[], :units::integer[], :handedOver::boolean[])
+                                          as told (id, units, handed_over)),
+                             -- The units that each of these orders has taken from on_hand, and those that are gone.
+                             told_order as (
+                            select case state when 'COMMITTED' then quantity - given_back else written_off end as bought,
+                                   d.units as gone, h.updated_at,
+                                   case when d.handed_over or h.sent then 0
+                                        else greatest(0, d.units - written_off) end as to_write_off
+                            from departure d
+                            join stock_hold h on h.order_id = d.id and h.product_id = :wine
+                            where state in ('COMMITTED', 'RETURNED')),
+                             -- The reference of a return or a write-off begins with the id of its order or sale.
+                             later_movement as (
+                            select kind, quantity, reference, at
+                            from stock_movement
+                            where product_id = :wine and at > :at
+                              and left(reference, 36) <> all(:ids::text[]))
                         select greatest(0, :counted + reported.units + entered.units + came_back.units
                                            - paid.handed_over - paid.written_off)
-                               - (s.on_hand + paid.in_shop - s.missing)
+                               - (s.on_hand + paid.in_shop + told.in_shop - sales.to_write_off
+                                  -- Writing off what is missing moves no bottle.
+                                  - greatest(0, s.missing - told.to_write_off))
                         from stock s,
+                             (select coalesce(sum(bought - gone), 0) as in_shop,
+                                     coalesce(sum(to_write_off), 0) as to_write_off
+                              from told_order) told,
+                             (select coalesce(sum(d.units - written_off - written_off_elsewhere), 0) as to_write_off
+                              from departure d
+                              join stock_allotment on sale_id = d.id and state = 'OPEN') sales,
                              -- Differences count by their own time, whenever they were recorded.
                              (select coalesce(sum(quantity), 0) as units
                               from stock_report
                               where product_id = :wine and kind = 'DIFFERENCES' and at > :at) reported,
                              (select coalesce(sum(quantity), 0) as units
-                              from stock_movement
-                              where product_id = :wine and at > :at
-                                and (kind = 'RECEIVED'
-                                     or kind = 'CORRECTED' and reference !~ '^(count|till|found)/')) entered,
-                             -- The reference of a return begins with the id of its order.
+                              from later_movement
+                              where (kind = 'RECEIVED' or kind = 'CORRECTED' and reference !~ '^(count|till|found)/')
+                                -- The write-off of a paid order ends a shortage in the same transaction.
+                                and not (reference ~ '^shortage/' and at in (select updated_at from told_order))) entered,
                              (select coalesce(sum(m.quantity), 0) as units
-                              from stock_movement m
-                              join stock_hold h
-                                on h.product_id = m.product_id and h.order_id::text = left(m.reference, 36)
-                              where m.product_id = :wine and m.kind = 'RETURNED' and m.at > :at
-                                and h.state in ('COMMITTED', 'RETURNED')
+                              from later_movement m
+                              join stock_hold h on h.product_id = :wine and h.order_id::text = left(m.reference, 36)
+                              where m.kind = 'RETURNED' and h.state in ('COMMITTED', 'RETURNED')
                                 and h.sent and (h.sent_at > :at) is not true) came_back,
                              (select coalesce(sum(kept) filter (where not sent), 0) as in_shop,
                                      coalesce(sum(kept) filter (where sent), 0) as handed_over,
@@ -145,12 +195,15 @@ class Reports {
                                    lateral (select case state when 'COMMITTED'
                                                        then quantity - given_back - written_off end as kept) rest
                               where product_id = :wine and state in ('COMMITTED', 'RETURNED')
-                                and (not sent or sent_at > :at)) paid
+                                and (not sent or sent_at > :at) and order_id <> all(:ids::uuid[])) paid
                         where s.product_id = :wine
                         """)
                 .param("wine", wine.value())
                 .param("counted", count.quantity())
                 .param("at", utc(count.at()))
+                .param("ids", texts(departures, Departure::id))
+                .param("units", ints(departures, Departure::units))
+                .param("handedOver", booleans(departures, Departure::handedOver))
                 .query(Integer.class)
                 .single();
     }

@@ -1,5 +1,12 @@
 package com.winemall.product.till;
 
+import java.time.Duration;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.Collections;
+import java.util.Set;
+import static java.util.stream.Collectors.toSet;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -30,8 +37,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class UpdateStockHandler {
 
+    private static final String COUNTED = "Stock count";
+
+    /// A later positive difference is more likely a delivery than the correction of a sale.
+    private static final Duration TIME_TO_VOID = Duration.ofDays(1);
+
     private final MovementAuthors authors;
     private final Reports reports;
+    private final Departures departures;
     private final SellAtCounterHandler selling;
     private final CorrectStockHandler correcting;
     private final TransactionTemplate transaction;
@@ -40,12 +53,14 @@ class UpdateStockHandler {
     UpdateStockHandler(
             MovementAuthors authors,
             Reports reports,
+            Departures departures,
             SellAtCounterHandler selling,
             CorrectStockHandler correcting,
             TransactionTemplate transaction,
             Clock clock) {
         this.authors = authors;
         this.reports = reports;
+        this.departures = departures;
         this.selling = selling;
         this.correcting = correcting;
         this.transaction = transaction;
@@ -63,14 +78,31 @@ class UpdateStockHandler {
                 case Match.None(var outcome) -> note(result, List.of(line), outcome, null);
             }
         }
-        byWine.forEach((wine, lines) ->
-                transaction.executeWithoutResult(_ -> updateWine(update, wine, lines, result)));
+        var now = clock.instant();
+        var gone = departuresBefore(update, byWine.keySet(), now);
+        byWine.forEach((wine, lines) -> {
+            var own = new WineUpdate(wine, lines, gone.getOrDefault(wine.id().value(), List.of()), now);
+            transaction.executeWithoutResult(_ -> updateWine(update, own, result));
+        });
         result.lines().sort(Comparator.comparingInt(StockLineResult::line));
         return result;
     }
 
-    private void updateWine(
-            UpdateStock update, Candidate wine, List<UpdateLine> lines, StockUpdateResult result) {
+    /// All lines of a count have the same time. Differences do not depend on order-service.
+    private Map<UUID, List<Departure>> departuresBefore(UpdateStock update, Set<Candidate> wines, Instant now) {
+        if (update.kind() != UpdateKind.COUNT || wines.isEmpty()) {
+            return Map.of();
+        }
+        var time = Collections.min(List.of(update.lines().getFirst().at(), now));
+        var ids = wines.stream().map(it -> it.id().value()).collect(toSet());
+        return time.isBefore(Instant.EPOCH)
+                ? Map.of()
+                : departures.until(time, ids).stream().collect(groupingBy(Departure::productId));
+    }
+
+    private void updateWine(UpdateStock update, WineUpdate own, StockUpdateResult result) {
+        var wine = own.wine();
+        var lines = own.lines();
         if (!reports.lock(wine.id())) {
             note(result, lines, Outcome.UNKNOWN, null);
             return;
@@ -82,7 +114,7 @@ class UpdateStockHandler {
         var countedAt = reports.countedAt(wine.id()).orElse(null);
         List<Report> fresh = new ArrayList<>();
         for (var same : byReference.values()) {
-            var report = Report.sumOf(same, update.kind(), clock.instant());
+            var report = Report.sumOf(same, update.kind(), own.now());
             var outcome = report.map(it -> it.outcome(recorded, countedAt)).orElse(Outcome.INVALID);
             note(result, same, outcome, wine.id());
             if (outcome == Outcome.RECORDED) {
@@ -90,16 +122,17 @@ class UpdateStockHandler {
             }
         }
         if (!fresh.isEmpty()) {
-            apply(update, wine, fresh).ifPresent(result.wines()::add);
+            apply(update, own, fresh).ifPresent(result.wines()::add);
         }
     }
 
     /// Differences are added up first, so that no order loses its bottle to a sale that was voided.
     private Optional<WineStockChange> apply(
-            UpdateStock update, Candidate wine, List<Report> fresh) {
+            UpdateStock update, WineUpdate own, List<Report> fresh) {
+        var wine = own.wine();
         int change =
                 switch (update.kind()) {
-                    case COUNT -> reports.changeFor(wine.id(), fresh.getFirst());
+                    case COUNT -> reports.changeFor(wine.id(), fresh.getFirst(), own.departures());
                     case DIFFERENCES ->
                             fresh.stream().mapToInt(Report::quantity).reduce(0, Math::addExact);
                 };
@@ -124,11 +157,10 @@ class UpdateStockHandler {
     private Optional<Taking> move(
             UpdateStock update, ProductId wine, int change, String reference) {
         boolean isCount = update.kind() == UpdateKind.COUNT;
-        var reason = isCount ? "Stock count" : "Reported by a till";
         if (change < 0) {
             var taking =
                     isCount
-                            ? selling.writeOff(wine, -change, reference, reason)
+                            ? selling.writeOff(wine, -change, reference, COUNTED)
                             : selling.handle(wine, -change, reference);
             authors.note(
                     wine,
@@ -137,8 +169,12 @@ class UpdateStockHandler {
                     update.by());
             return taking;
         }
-        if (change > 0) {
-            correcting.handle(wine, change, reason, update.by(), reference);
+        if (change > 0 && isCount) {
+            correcting.handle(wine, change, COUNTED, update.by(), reference);
+        } else if (change > 0) {
+            int found = reports.foundSince(wine, clock.instant().minus(TIME_TO_VOID));
+            selling.takeBack(wine, change, found, reference);
+            authors.note(wine, Movement.Kind.CORRECTED, reference, update.by());
         }
         return Optional.empty();
     }
@@ -152,4 +188,7 @@ class UpdateStockHandler {
                 result.lines()
                         .add(new StockLineResult(it.line(), it.wine().shown(), outcome, wine)));
     }
+
+    /// @param departures empty unless the lines are a count
+    private record WineUpdate(Candidate wine, List<UpdateLine> lines, List<Departure> departures, Instant now) {}
 }

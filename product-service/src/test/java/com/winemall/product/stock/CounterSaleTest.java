@@ -187,6 +187,55 @@ class CounterSaleTest {
     }
 
     @Test
+    void a_write_off_whose_units_the_counter_has_just_taken_ends_an_unpaid_order_once() {
+        stockOf(4);
+        allot(4);
+        handle(Asked.reserve(order(1), SALE, units(2)));
+        sell(2);
+
+        writeOff(1);
+        writeOff(1);
+
+        assertThat(stocks.announcements()).singleElement().isInstanceOf(StockTaken.class);
+        assertThat(stock().onHand()).isEqualTo(1);
+        assertThat(stocks.allotted(WINE)).isEqualTo(1);
+        assertThat(stocks.notices()).allMatch(it -> ((AllotmentTaken) it).quantity() == 2);
+    }
+
+    @Test
+    void a_write_off_that_was_taken_from_the_shelf_does_not_take_what_comes_back_to_the_sale() {
+        stockOf(2);
+        allot(2);
+        paid(1, SALE);
+        sell(1);
+        receive(3);
+
+        writeOff(1);
+        assertThat(stock().available()).isEqualTo(2);
+
+        handle(Asked.takeBack(order(1), units(1)));
+        writeOff(1);
+        assertThat(stock().available()).isEqualTo(3);
+        assertThat(stocks.allotted(WINE)).isZero();
+    }
+
+    @Test
+    void a_write_off_leaves_an_order_short_that_was_paid_in_the_same_poll() {
+        stockOf(2);
+        allot(2);
+        handle(Asked.reserve(order(1), SALE, units(1)));
+        sell(1);
+
+        change(it -> List.of(it.handle(Asked.commit(order(1), units(1))), it.handle(Asked.reduce(SALE, 0, 1))));
+
+        assertThat(shortOrders()).containsExactly(order(1));
+    }
+
+    private void writeOff(int inAll) {
+        change(it -> it.handle(Asked.reduce(SALE, 0, inAll)));
+    }
+
+    @Test
     void the_shelf_has_the_bottles_of_all_orders_that_are_not_short() {
         var random = new Random(1);
         int shelf = 20;

@@ -664,6 +664,12 @@ final class MerchantLaws {
         }
     }
 
+    /// Is called for a count that has found all bottles of the store.
+    void wasCountedRight(Wine wine, int counted) {
+        int inBooks = shop.inBooks(wine);
+        require(inBooks == counted, TILL, "A correct count changes %s by %d.", wine, counted - inBooks);
+    }
+
     /// Is called after a sale at the counter.
     ///
     /// @param claimed how many more units were sold than were free

@@ -84,10 +84,6 @@ final class SaleWorld {
     /// The units that the merchant was told are written off.
     private final Map<ProductId, Integer> writtenOff = new HashMap<>();
 
-    /// A world with a till has no write-offs. A write-off that crosses a sale of the same units at
-    /// the counter is only booked by the next count.
-    private boolean hasTill;
-
     private final Map<ProductId, Integer> soldAtCounter = new HashMap<>();
 
     SaleWorld(SaleKind kind, long seed, boolean traced) {
@@ -202,8 +198,7 @@ final class SaleWorld {
         for (int i = 0; i < 30; i++) {
             network.at(START.plus(network.some(220_000)), () -> network.act(this::somebodyActs));
         }
-        hasTill = random.nextInt(3) == 0;
-        if (hasTill) {
+        if (random.nextInt(3) == 0) {
             for (int i = 0; i < 3; i++) {
                 network.at(
                         START.plus(network.some(220_000)), () -> network.act(this::theTillSells));
@@ -327,13 +322,18 @@ final class SaleWorld {
 
     /// The bottles of paid orders are left to the histories.
     private Following theTillSells() {
-        var wine = anyItem().wine();
+        var item = anyItem();
+        var wine = item.wine();
         int units = Math.min(1 + random.nextInt(4), stock.onHand(wine));
         if (units == 0) {
             return Following.nothing();
         }
         soldAtCounter.merge(wine, units, Integer::sum);
-        return stock.sellAtCounter(wine, units);
+        var following = stock.sellAtCounter(wine, units);
+        // Staff write bottles off before the sale has heard of the till.
+        return random.nextInt(3) == 0
+                ? following.and(sale.change(item, it -> writeOff(it, 1 + random.nextInt(2))))
+                : following;
     }
 
     private Following inARelease(SimulatedItem item, CustomerId customer, int quantity) {
@@ -424,12 +424,16 @@ final class SaleWorld {
     /// Bottles break, or the merchant wants them for the shelf.
     private void shrink(LockedSale locked, int units) {
         var plan = locked.current().plan();
-        if (random.nextBoolean() && !hasTill) {
-            if (locked.planning().writeOff(units, "Dropped").isEmpty()) {
-                writtenOff.merge(plan.productId(), units, Integer::sum);
-            }
+        if (random.nextBoolean()) {
+            writeOff(locked, units);
         } else if (plan.quantity() > units) {
             locked.planning().replan(plan.withQuantity(plan.quantity() - units));
+        }
+    }
+
+    private void writeOff(LockedSale locked, int units) {
+        if (locked.planning().writeOff(units, "Dropped").isEmpty()) {
+            writtenOff.merge(locked.current().plan().productId(), units, Integer::sum);
         }
     }
 
@@ -529,7 +533,9 @@ final class SaleWorld {
         var mails =
                 sale.notices().stream()
                         .skip(noticesSeen)
+                        // These two are about a single wine.
                         .filter(it -> !(it instanceof QueueEvent.WishNotGranted))
+                        .filter(it -> !(it instanceof QueueEvent.BallotWinReduced))
                         .map(it -> List.of(it.customerId(), it.getClass()))
                         .toList();
         noticesSeen = sale.notices().size();
@@ -555,8 +561,13 @@ final class SaleWorld {
 
     private void nothingIsPromisedTwice(SimulatedItem item) {
         var current = item.current();
+        // A write-off whose units the till has taken is booked when its command arrives.
+        int crossed =
+                Math.min(
+                        writtenOff.getOrDefault(item.wine(), 0) - stock.writtenOffBy(item.id()),
+                        soldAtCounter.getOrDefault(item.wine(), 0));
         require(
-                stock.gone(item.wine()) + stock.held(item.wine())
+                stock.gone(item.wine()) + stock.held(item.wine()) + crossed
                         >= lost(item) + stock.withOrders(item.wine()),
                 "a broken unit is for sale");
 

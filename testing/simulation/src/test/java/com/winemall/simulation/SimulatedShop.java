@@ -1,5 +1,7 @@
 package com.winemall.simulation;
 
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.order.orders.core.GoneUnits;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -288,6 +290,19 @@ final class SimulatedShop {
     Bottles inStore() {
         return supply.minus(sumOf(it -> it.notRestocked))
                 .minus(keptBy(it -> it.status().hasLeft()));
+    }
+
+    /// Returns the units that a count is compared with. It asks the orders, as
+    /// `DepartureLookupController` does.
+    int inBooks(Wine wine) {
+        List<Departure> departures = new ArrayList<>();
+        for (var order : orders.all()) {
+            var gone = new GoneUnits(order, orders.reductionsOf(order.id())).at(now()).get(wine.id());
+            if (gone != null) {
+                departures.add(new Departure(order.id().value(), wine.id().value(), gone, order.status().hasLeft()));
+            }
+        }
+        return stock.inShop(wine.id(), departures);
     }
 
     Bottles keptBy(Predicate<Order> some) {

@@ -1,5 +1,8 @@
 package com.winemall.simulation;
 
+import com.winemall.product.stock.Movement;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import java.util.Set;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
@@ -49,7 +52,12 @@ final class SimulatedStock implements SimulatedService {
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Map<ProductId, Integer> received = new HashMap<>();
     private final Map<ProductId, Integer> packSizes = new HashMap<>();
+    private final List<Movement> corrections = new ArrayList<>();
     private Predicate<OrderId> isSent = _ -> false;
+
+    /// The messages that have not arrived yet; null unless this service lags.
+    private List<Message> underWay;
+
     private SimulatedService orchestrator;
     private SimulatedService orders;
 
@@ -93,8 +101,28 @@ final class SimulatedStock implements SimulatedService {
         return "product-service";
     }
 
+    /// Hears nothing of commands and hand-overs while this runs, and catches up afterwards.
+    Following lagDuring(Runnable meanwhile) {
+        var upToDate = isSent;
+        Set<OrderId> inShop = unsent().stream().map(Hold::orderId).collect(Collectors.toSet());
+        List<Message> messages = new ArrayList<>();
+        isSent = id -> !inShop.contains(id);
+        underWay = messages;
+        meanwhile.run();
+        isSent = upToDate;
+        underWay = null;
+        // As `StockSweeper`, for a short order that was sent.
+        var following = transaction((_, _) -> {});
+        messages.forEach(it -> following.and(handle(it)));
+        return following;
+    }
+
     @Override
     public Following handle(Message message) {
+        if (underWay != null) {
+            underWay.add(message);
+            return Following.nothing();
+        }
         return transaction((batch, following) -> {
             switch (message) {
                 case StockCommand command -> following.then(orchestrator, batch.handle(command));
@@ -119,17 +147,41 @@ final class SimulatedStock implements SimulatedService {
         return transaction((batch, _) -> batch.sellAtCounter(wine, units, "receipt " + now()));
     }
 
-    /// As `UpdateStockHandler`, for a count that is entered at once.
-    Following count(ProductId wine, int counted) {
-        int paid =
-                unsent().stream()
-                        .filter(it -> it.productId().equals(wine))
-                        .mapToInt(it -> {
-                            var sold = (State.Committed) it.state();
-                            return it.quantity() - sold.givenBack() - sold.writtenOff();
-                        })
-                        .sum();
-        int change = counted - (onHand(wine) + paid - missing(wine));
+    Following returnToCounter(ProductId wine, int units) {
+        return transaction((batch, _) -> batch.returnToCounter(wine, units, found(wine), "void " + now()));
+    }
+
+    /// As `Reports.changeFor`: returns the units that the books have in the shop now.
+    int inShop(ProductId wine, List<Departure> departures) {
+        var told = departures.stream().collect(Collectors.toMap(Departure::id, it -> it));
+        int units = onHand(wine);
+        int toWriteOff = 0;
+        for (var hold : holds.values()) {
+            var books = hold.productId().equals(wine) ? booksOf(hold) : null;
+            var departure = told.get(hold.orderId().value());
+            if (books != null) {
+                boolean hasLeft = isSent.test(hold.orderId());
+                int gone = departure != null ? departure.units() : hasLeft ? books.bought() : books.writtenOff();
+                units += books.bought() - gone;
+                if (departure != null && !departure.handedOver() && !hasLeft) {
+                    toWriteOff += Math.max(0, gone - books.writtenOff());
+                }
+            }
+        }
+        return units - Math.max(0, missing(wine) - toWriteOff);
+    }
+
+    /// Returns null unless the order was paid.
+    private static PaidUnits booksOf(Hold hold) {
+        return switch (hold.state()) {
+            case State.Committed sold -> new PaidUnits(hold.quantity() - sold.givenBack(), sold.writtenOff());
+            case State.Returned(int lost) -> new PaidUnits(lost, lost);
+            default -> null;
+        };
+    }
+
+    /// As `UpdateStockHandler`, for the difference that a count has found.
+    Following correct(ProductId wine, int change) {
         if (change == 0) {
             return Following.nothing();
         }
@@ -166,6 +218,9 @@ final class SimulatedStock implements SimulatedService {
         batch.loadUnsent(unsent());
         work.accept(batch, following);
         batch.changedStocks().forEach(stock -> stocks.put(stock.productId(), stock));
+        batch.movements().stream()
+                .filter(it -> it.kind() == Movement.Kind.CORRECTED)
+                .forEach(corrections::add);
         batch.changedHolds().forEach(this::store);
         batch.changedAllotments().forEach(this::store);
         batch.changedEarmarks().forEach(earmark -> earmarks.put(earmark.saleId(), earmark));
@@ -326,13 +381,26 @@ final class SimulatedStock implements SimulatedService {
         return stocks.get(wine).missing();
     }
 
-    /// Units that were received and have left.
+    /// Units that have left although the books did not have them.
+    int found(ProductId wine) {
+        return corrected(it -> it.productId().equals(wine) && it.reference().startsWith(Movement.FOUND));
+    }
+
+    int writtenOffBy(SaleId sale) {
+        return -corrected(it -> it.reference().startsWith(sale + "/"));
+    }
+
+    private int corrected(Predicate<Movement> some) {
+        return corrections.stream().filter(some).mapToInt(Movement::quantity).sum();
+    }
+
+    /// Units that were paid for, sold at the counter or written off.
     int gone() {
         return gone(WINE);
     }
 
     int gone(ProductId wine) {
-        return received.get(wine) - onHand(wine);
+        return received.get(wine) + found(wine) + missing(wine) - onHand(wine);
     }
 
     private Instant now() {
@@ -340,4 +408,7 @@ final class SimulatedStock implements SimulatedService {
     }
 
     private record HoldKey(OrderId order, ProductId wine) {}
+
+    /// @param bought the units that a paid order has taken from the stock and not given back
+    private record PaidUnits(int bought, int writtenOff) {}
 }

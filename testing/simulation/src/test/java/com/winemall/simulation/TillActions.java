@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import java.util.function.Consumer;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.order.orders.core.OrderStatus;
@@ -19,16 +20,73 @@ final class TillActions {
                             "sell what orders have",
                             3,
                             in(OrderStatus.NOTPAYED, OrderStatus.PREPARING, OrderStatus.READY),
-                            turn -> sellClaimed(turn, turn.oneOf(turn.notes().ordered.wines()))),
+                            TillActions::sellWhatOrdersHave),
                     new Action(
                             "sell what sales have", 1, turn -> sellClaimed(turn, Wine.MEURSAULT)),
                     new Action("count a wine", 1, TillActions::count),
+                    new Action("void a mistyped sale", 1, turn -> mistype(turn, aWine(turn))),
+                    new Action(
+                            "void a sale of what orders have",
+                            1,
+                            in(OrderStatus.NOTPAYED, OrderStatus.PREPARING, OrderStatus.READY),
+                            turn -> mistype(turn, aWineOfTheOrder(turn))),
+                    racing("count right after", "hand over", TillActions::countRight),
+                    racing("count right after", "ship", TillActions::countRight),
+                    racing("count right after", "withdraw a shipment", TillActions::countRight),
+                    racing("count right after", "refund bottles", TillActions::countRight),
+                    racing("count right after", "book a return", TillActions::countRight),
+                    racing("sell right after", "hand over", TillActions::sellWhatOrdersHave),
+                    racing("sell right after", "ship", TillActions::sellWhatOrdersHave),
                     new Action("receive bottles", 6, TillActions::receive));
 
     private TillActions() {}
 
     private static Wine aWine(Turn turn) {
         return turn.oneOf(List.of(Wine.values()));
+    }
+
+    private static Wine aWineOfTheOrder(Turn turn) {
+        return turn.oneOf(turn.notes().ordered.wines());
+    }
+
+    /// Follows an action of staff with one at the till, before product-service has heard of the
+    /// first.
+    private static Action racing(String name, String ofStaff, Consumer<Turn> atTill) {
+        var first = StaffActions.ALL.stream().filter(it -> it.name().equals(ofStaff)).findAny().orElseThrow();
+        return new Action(
+                name + ": " + ofStaff,
+                1,
+                first.suits(),
+                turn -> turn.shop().run(turn.shop().stock.lagDuring(() -> {
+                    int sentences = turn.story().size();
+                    first.play().accept(turn);
+                    if (turn.story().size() > sentences) {
+                        turn.tell("The stock has not heard of that yet.");
+                        atTill.accept(turn);
+                    }
+                })));
+    }
+
+    private static void countRight(Turn turn) {
+        for (var wine : turn.notes().ordered.wines()) {
+            int counted = turn.shop().inStore().count(wine);
+            turn.tell("Staff count %d × %s, which is right.", counted, wine);
+            turn.laws().wasCountedRight(wine, counted);
+        }
+    }
+
+    /// The store keeps its bottles, so the laws demand the stock that there was before the mistake.
+    private static void mistype(Turn turn, Wine wine) {
+        var shop = turn.shop();
+        int meant = turn.chance(50) ? shop.available(wine) : shop.inStore().count(wine);
+        int units = meant + turn.between(1, 4);
+        turn.tell("The till reports %d × %s by mistake, and voids the sale.", units, wine);
+        report(shop, shop.stock.sellAtCounter(wine.id(), units));
+        report(shop, shop.stock.returnToCounter(wine.id(), units));
+    }
+
+    private static void sellWhatOrdersHave(Turn turn) {
+        sellClaimed(turn, aWineOfTheOrder(turn));
     }
 
     private static void sellClaimed(Turn turn, Wine wine) {
@@ -57,7 +115,7 @@ final class TillActions {
         int counted = Math.max(0, expected + turn.between(-2, 1));
         turn.tell("Staff count %d × %s, where there should be %d.", counted, wine, expected);
         shop.supply = shop.supply.with(wine, counted - expected);
-        report(shop, shop.stock.count(wine.id(), counted));
+        report(shop, shop.stock.correct(wine.id(), counted - shop.inBooks(wine)));
     }
 
     /// An allocation lowers the share of an order that has lost its bottles at its timer's next

@@ -80,7 +80,7 @@ public record PlanRules(LockedSale sale) {
         if (sale.hasReturnedUnits()) {
             return Refusal.wrongStatus("The rest has left the sale; correct the stock instead");
         }
-        var refusal = shrinkTo(sale.shrinkage.writingOff(units, reason));
+        var refusal = shrinkTo(sale.shrinkage.writingOff(units, reason, sale.now));
         if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
             sale.keepOpen();
         } else if (refusal.isEmpty()) {

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.core;
 
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// The units that a sale has given up since it got its allotment (ADR 58). The plan's quantity is
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param givenBack units that went back to the stock
 /// @param writtenOff units that broke or were lost
 /// @param reason for the last units that were written off
+/// @param writtenOffAt when these were written off; null if that is not known
 /// @param confirmed whether product-service has taken all these units out of the allotment
 /// @param taken units that were sold at the counter (ADR 88)
 /// @param lacking further units that were sold there, and that the plan's quantity still includes
@@ -15,11 +17,12 @@ public record Shrinkage(
         int givenBack,
         int writtenOff,
         @Nullable String reason,
+        @Nullable Instant writtenOffAt,
         boolean confirmed,
         int taken,
         int lacking) {
 
-    static final Shrinkage NONE = new Shrinkage(0, 0, null, true, 0, 0);
+    static final Shrinkage NONE = new Shrinkage(0, 0, null, null, true, 0, 0);
 
     public int units() {
         return givenUp() + taken;
@@ -31,23 +34,23 @@ public record Shrinkage(
     }
 
     Shrinkage givingBack(int more) {
-        return new Shrinkage(givenBack + more, writtenOff, reason, false, taken, lacking);
+        return new Shrinkage(givenBack + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
     }
 
-    Shrinkage writingOff(int more, String why) {
-        return new Shrinkage(givenBack, writtenOff + more, why, false, taken, lacking);
+    Shrinkage writingOff(int more, String why, Instant now) {
+        return new Shrinkage(givenBack, writtenOff + more, why, now, false, taken, lacking);
     }
 
     Shrinkage asConfirmed() {
-        return new Shrinkage(givenBack, writtenOff, reason, true, taken, lacking);
+        return new Shrinkage(givenBack, writtenOff, reason, writtenOffAt, true, taken, lacking);
     }
 
     Shrinkage soldAtCounter(int inAll) {
-        return new Shrinkage(givenBack, writtenOff, reason, confirmed, taken, inAll - taken);
+        return new Shrinkage(givenBack, writtenOff, reason, writtenOffAt, confirmed, taken, inAll - taken);
     }
 
     Shrinkage leavingPlan(int units) {
         return new Shrinkage(
-                givenBack, writtenOff, reason, confirmed, taken + units, lacking - units);
+                givenBack, writtenOff, reason, writtenOffAt, confirmed, taken + units, lacking - units);
     }
 }

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Repository;
 class JdbcAllotments {
 
     private static final String COLUMNS =
-            "sale_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off, taken, promised, promised_at";
+            "sale_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off, written_off_elsewhere, taken, promised, promised_at";
 
     private final JdbcClient jdbc;
 
@@ -67,14 +67,14 @@ class JdbcAllotments {
                         """
                         insert into stock_allotment (
                             sale_id, command_id, state, product_id, quantity, price, rest,
-                            available, given_back, written_off, taken, promised, promised_at,
-                            created_at, updated_at)
+                            available, given_back, written_off, written_off_elsewhere, taken,
+                            promised, promised_at, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
                             :sales::uuid[], :commands::text[], :states::text[],
                             :products::uuid[], :quantities::integer[], :prices::bigint[],
                             :rests::integer[], :availables::integer[],
-                            :givenBacks::integer[], :writtenOffs::integer[],
+                            :givenBacks::integer[], :writtenOffs::integer[], :elsewheres::integer[],
                             :takens::integer[], :promiseds::integer[], :promiseTimes::timestamptz[])
                         on conflict (sale_id, command_id) do update
                         set state = excluded.state,
@@ -82,6 +82,7 @@ class JdbcAllotments {
                             rest = excluded.rest,
                             given_back = excluded.given_back,
                             written_off = excluded.written_off,
+                            written_off_elsewhere = excluded.written_off_elsewhere,
                             taken = excluded.taken,
                             promised = excluded.promised,
                             promised_at = excluded.promised_at,
@@ -98,6 +99,7 @@ class JdbcAllotments {
                 .param("availables", texts(rows, AllotmentRow::available))
                 .param("givenBacks", ints(rows, AllotmentRow::givenBack))
                 .param("writtenOffs", ints(rows, AllotmentRow::writtenOff))
+                .param("elsewheres", ints(rows, AllotmentRow::writtenOffElsewhere))
                 .param("takens", ints(rows, AllotmentRow::taken))
                 .param("promiseds", ints(rows, row -> row.promised().units()))
                 .param("promiseTimes", texts(rows, row -> row.promised().at()))
@@ -129,6 +131,7 @@ class JdbcAllotments {
                 row.getLong("price"),
                 row.getInt("given_back"),
                 row.getInt("written_off"),
+ row.getInt("written_off_elsewhere"),
                 row.getInt("taken"),
                 new Promise(row.getInt("promised"), instant(row, "promised_at")));
     }
@@ -144,6 +147,7 @@ class JdbcAllotments {
             @Nullable Integer available,
             int givenBack,
             int writtenOff,
+ int writtenOffElsewhere,
             int taken,
             Promise promised) {
 
@@ -164,7 +168,8 @@ class JdbcAllotments {
                                 0,
                                 0,
                                 0,
-                                Promise.NONE);
+0,
+ Promise.NONE);
                 case State.Forgone _ ->
                         new AllotmentRow(
                                 allotment,
@@ -177,7 +182,8 @@ class JdbcAllotments {
                                 0,
                                 0,
                                 0,
-                                Promise.NONE);
+0,
+ Promise.NONE);
             };
         }
 
@@ -193,6 +199,7 @@ class JdbcAllotments {
                     null,
                     units.givenBack(),
                     units.writtenOff(),
+ units.writtenOffElsewhere(),
                     units.taken(),
                     units.promised());
         }

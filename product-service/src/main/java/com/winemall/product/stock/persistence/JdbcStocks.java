@@ -1,5 +1,6 @@
 package com.winemall.product.stock.persistence;
 
+import java.util.ArrayList;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
@@ -47,28 +48,20 @@ class JdbcStocks implements Stocks {
 
     @Override
     public StockBatch load(
-            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now) {
+            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, boolean withAllClaims, Instant now) {
         List<Stock> stocks = lockStocks(products, sales);
         List<Hold> expired = holds.endOverdue(stocks, now);
-        var batch = batch(stocks, holds.of(orders), expired, sales, now);
-        var lacking = stocks.stream().filter(stock -> stock.missing() > 0).toList();
-        if (!lacking.isEmpty()) {
-            batch.loadUnsent(holds.unsent(lacking));
+        List<Hold> claims = new ArrayList<>(holds.of(orders));
+        Set<SaleId> concerned = new HashSet<>(sales);
+        if (withAllClaims) {
+            claims.addAll(holds.unpaid(stocks));
+            stocks.forEach(stock -> concerned.addAll(allotments.openSales(stock.productId())));
         }
-        return batch;
-    }
-
-    @Override
-    public StockBatch loadAllClaims(ProductId productId, Instant now) {
-        List<Stock> stocks = lockStocks(Set.of(productId), Set.of());
-        var batch =
-                batch(
-                        stocks,
-                        holds.unpaid(stocks),
-                        List.of(),
-                        allotments.openSales(productId),
-                        now);
-        batch.loadUnsent(holds.unsent(stocks));
+        var batch = batch(stocks, claims, expired, concerned, now);
+        var mayLack = stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
+        if (!mayLack.isEmpty()) {
+            batch.loadUnsent(holds.unsent(mayLack));
+        }
         return batch;
     }
 
