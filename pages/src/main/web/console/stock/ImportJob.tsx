@@ -10,6 +10,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { Table } from "../Board";
 import paths from "../paths.json";
 import { text } from "../text";
+import { IMPORT_LABELS } from "./fieldLabels";
 import { ImportRemarks } from "./ImportRemarks";
 import { useFirstRows } from "./useFirstRows";
 
@@ -146,7 +147,11 @@ function KeptWines({ of: { id, endedAt } }: { of: Job }) {
               <td>
                 <a href={`${paths.stock}/${wine.id}`}>{wine.title}</a>
               </td>
-              <td>{words.keptBecause[wine.reason]}</td>
+              <td>
+                {words.keptBecause[wine.reason]}{" "}
+                {wine.fields.length > 0 &&
+                  words.keptFields({ fields: wine.fields.map((it) => IMPORT_LABELS[it] ?? it).join(", ") })}
+              </td>
             </tr>
           ))}
         </tbody>

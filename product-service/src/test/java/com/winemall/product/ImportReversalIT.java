@@ -1,5 +1,9 @@
 package com.winemall.product;
 
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -89,6 +93,76 @@ class ImportReversalIT {
     }
 
     @Test
+    void a_wrong_price_is_undone_although_the_wine_was_described_ordered_or_put_in_a_sale() {
+        var all = Stream.generate(() -> wines.add(Map.of("price", 390_000))).limit(3).toList();
+        var id = imported("", "id,price\n%s,39000\n%s,39000\n%s,39000".formatted(all.toArray()));
+        wines.change(all.get(0), Map.of("description", "Plums")).expectStatus().isOk();
+        order(all.get(1));
+        commands.handle(List.of(Asked.earmark(new SaleId(UUID.randomUUID()), all.get(2), 2, 1)));
+
+        assertThat(undo(id)).isEqualTo("3 undone, 0 kept");
+
+        assertThat(all).map(this::price).containsOnly(390_000L);
+        assertThat(wines.get(all.get(0)).path("description").asString()).isEqualTo("Plums");
+    }
+
+    @Test
+    void a_field_that_was_edited_stays_and_is_named_while_the_others_are_undone() {
+        var wine = wines.add(10);
+        var id = imported("", "id,price,description\n%s,4500,Plums".formatted(wine));
+        wines.change(wine, Map.of("description", "Cherries")).expectStatus().isOk();
+
+        assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
+
+        assertThat(price(wine)).isEqualTo(45_000);
+        assertThat(wines.get(wine).path("description").asString()).isEqualTo("Cherries");
+        assertThat(keptFields(id)).containsExactly("description");
+        wines.change(wine, Map.of("price", 4_500)).expectStatus().isOk();
+        assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
+        assertThat(price(wine)).isEqualTo(4_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vintage, 2020, 45000, vintage", "packSize, 6, 270000, packSize price"})
+    void an_ordered_wine_stays_the_same_wine_and_keeps_the_price_of_its_size(
+            String field, int value, long price, String kept) {
+        var wine = wines.add(Map.of("vintage", 2019));
+        var id = imported("", "id,price,description,%s\n%s,270000,Plums,%d".formatted(field, wine, value));
+        order(wine);
+
+        assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
+
+        assertThat(reasons(id)).containsExactly("ORDERED");
+        assertThat(keptFields(id)).containsExactly(kept.split(" "));
+        assertThat(price(wine)).isEqualTo(price);
+    }
+
+    @Test
+    void a_wine_that_staff_have_made_a_case_does_not_get_the_former_price_of_a_bottle() {
+        var wine = wines.add(10);
+        var id = imported("", "id,price\n%s,270000".formatted(wine));
+        wines.change(wine, Map.of("packSize", 6)).expectStatus().isOk();
+
+        assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
+        assertThat(price(wine)).isEqualTo(270_000);
+    }
+
+    @Test
+    void an_import_of_the_first_release_is_undone_for_the_wines_that_were_not_edited() {
+        var ordered = wines.add(10);
+        var edited = wines.add(10);
+        var id = imported("", "id,price\n%s,4500\n%s,4500".formatted(ordered, edited));
+        jdbc.sql("update product_import_wine set stored_cells = null where import_id = ?::uuid")
+                .param(id)
+                .update();
+        order(ordered);
+        wines.change(edited, Map.of("price", 5_000)).expectStatus().isOk();
+
+        assertThat(undo(id)).isEqualTo("1 undone, 1 kept");
+        assertThat(List.of(price(ordered), price(edited))).containsExactly(45_000L, 5_000L);
+    }
+
+    @Test
     void wines_that_were_used_or_edited_stay_and_are_listed_with_the_reason() {
         var id = imported("", list(7, 9_000));
         var added = added();
@@ -129,11 +203,11 @@ class ImportReversalIT {
         order(ordered);
 
         assertThat(undo(first)).isEqualTo("0 undone, 2 kept");
-        assertThat(undo(second)).isEqualTo("1 undone, 1 kept");
+        assertThat(undo(second)).isEqualTo("2 undone, 0 kept");
         assertThat(undo(first)).isEqualTo("1 undone, 1 kept");
 
         assertThat(added()).containsExactly(ordered);
-        assertThat(wines.get(ordered).path("price").asLong()).isEqualTo(12_000);
+        assertThat(wines.get(ordered).path("price").asLong()).isEqualTo(9_000);
     }
 
     @Test
@@ -193,6 +267,14 @@ class ImportReversalIT {
 
     private List<String> reasons(String id) {
         return imports.get("/jobs/" + id + "/kept-wines").findValuesAsString("reason");
+    }
+
+    private List<String> keptFields(String id) {
+        return imports.get("/jobs/" + id + "/kept-wines").at("/0/fields").valueStream().map(JsonNode::asString).toList();
+    }
+
+    private long price(ProductId wine) {
+        return wines.get(wine).path("price").asLong();
     }
 
     private void order(ProductId wine) {

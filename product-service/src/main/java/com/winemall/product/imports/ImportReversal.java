@@ -1,5 +1,7 @@
 package com.winemall.product.imports;
 
+import java.util.Map;
+import com.winemall.product.catalogue.NewProduct;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.DeleteProductHandler;
 import com.winemall.product.catalogue.ProductRows;
@@ -37,7 +39,7 @@ class ImportReversal {
         var batch = imported.nextToUndo(importId);
         var ids = batch.stream().map(ImportedWine::id).toList();
         var present = rows.lock(ids);
-        var kept = new HashMap<>(imported.usedSince(importId, present.keySet()));
+        var kept = new HashMap<>(imported.newAndUsed(importId, present.keySet()));
         List<ProductId> toDelete = new ArrayList<>();
         List<ImportStep> toRestore = new ArrayList<>();
         for (var wine : batch) {
@@ -45,21 +47,56 @@ class ImportReversal {
             if (product == null || kept.containsKey(wine.id())) {
                 continue;
             }
-            if (wine.isEdited(product)) {
+            if (wine.formerCells() != null) {
+                var cells = wine.restorable(product);
+                toRestore.add(ImportStep.change(wine.id(), cells));
+                if (!cells.equals(wine.notUndone(product))) {
+                    kept.put(wine.id(), Reason.EDITED);
+                }
+            } else if (wine.isEdited(product)) {
                 kept.put(wine.id(), Reason.EDITED);
-            } else if (wine.formerCells() == null) {
-                toDelete.add(wine.id());
             } else {
-                toRestore.add(ImportStep.change(wine.id(), wine.formerCells()));
+                toDelete.add(wine.id());
             }
         }
         deleting.handleAll(toDelete)
                 .forEach((id, outcome) -> reason(outcome).ifPresent(it -> kept.put(id, it)));
-        writer.store(toRestore, winesOfImport)
-                .leftOut()
-                .forEach((id, row) -> kept.put(id, reason(row.remarks().getFirst().code())));
-        imported.settle(importId, ids, kept);
+        restore(toRestore, winesOfImport, kept);
+        imported.settle(importId, ids, kept, cellsNotUndone(batch, rows.lock(List.copyOf(kept.keySet()))));
         return new Batch(batch.size() - kept.size(), kept.size());
+    }
+
+    /// Stores the former cells. A wine that refuses some of them is tried again with the others.
+    private void restore(List<ImportStep> steps, int winesOfImport, Map<ProductId, Reason> kept) {
+        var changes = steps.stream().filter(it -> !it.cells().isEmpty()).toList();
+        if (changes.isEmpty()) {
+            return;
+        }
+        var refused = writer.store(changes, winesOfImport).leftOut();
+        List<ImportStep> again = new ArrayList<>();
+        for (var step : changes) {
+            var row = refused.get(step.id());
+            if (row != null) {
+                kept.put(step.id(), reason(row.remarks().getFirst().code()));
+                var fields = row.remarks().stream().map(ImportRemark::field).toList();
+                var rest = ImportedWine.without(step.cells(), fields);
+                if (rest.size() < step.cells().size()) {
+                    again.add(ImportStep.change(step.id(), rest));
+                }
+            }
+        }
+        restore(again, winesOfImport, kept);
+    }
+
+    private static Map<ProductId, Map<String, String>> cellsNotUndone(List<ImportedWine> batch, Map<ProductId, NewProduct> kept) {
+        Map<ProductId, Map<String, String>> cells = new HashMap<>();
+        for (var wine : batch) {
+            var product = kept.get(wine.id());
+            if (product != null && wine.formerCells() != null) {
+                cells.put(wine.id(), wine.notUndone(product));
+            }
+        }
+        return cells;
     }
 
     private static Optional<Reason> reason(DeleteProductHandler.Outcome outcome) {

@@ -1,5 +1,9 @@
 package com.winemall.product.imports;
 
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Set;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.ProductId;
@@ -15,24 +19,74 @@ import org.springframework.util.DigestUtils;
 ///
 /// @param formerCells the earlier text of each cell that the import has changed; null for a new
 ///   wine
+/// @param storedCells those cells and the cells of the wine's size, as the import has left them; null
+///   for a new wine, and if version 1.0.0 has stored the row
 /// @param fingerprint of the wine's cells after the import. Unlike the time of the last change, it
 ///   matches again when a later import has been undone
-record ImportedWine(ProductId id, @Nullable Map<String, String> formerCells, String fingerprint) {
+record ImportedWine(
+        ProductId id,
+        @Nullable Map<String, String> formerCells,
+        @Nullable Map<String, String> storedCells,
+        String fingerprint) {
+
+    /// A former price is wrong for another size, so it only comes back together with these.
+    private static final Set<String> SIZE = Set.of("bottleMl", "packSize");
+
+    private static final String PRICE = "price";
 
     /// @param before null for a new wine
     static ImportedWine of(ProductId id, @Nullable Map<String, String> before, NewProduct stored) {
         var after = ProductSheet.cells(id, stored);
-        var former =
-                before == null
-                        ? null
-                        : ProductSheet.COLUMNS.stream()
-                                .filter(column ->
-                                        !Objects.equals(before.get(column), after.get(column)))
-                                .collect(
-                                        Collectors.toMap(
-                                                column -> column,
-                                                column -> before.getOrDefault(column, "")));
-        return new ImportedWine(id, former, fingerprint(after, former));
+        if (before == null) {
+            return new ImportedWine(id, null, null, fingerprint(after, null));
+        }
+        var changed =
+                ProductSheet.COLUMNS.stream()
+                        .filter(column -> !Objects.equals(before.get(column), after.get(column)))
+                        .toList();
+        var former = cellsOf(before, changed.stream());
+        return new ImportedWine(
+                id,
+                former,
+                cellsOf(after, Stream.concat(changed.stream(), SIZE.stream())),
+                fingerprint(after, former));
+    }
+
+    private static Map<String, String> cellsOf(Map<String, String> row, Stream<String> columns) {
+        return columns.distinct().collect(Collectors.toMap(it -> it, it -> row.getOrDefault(it, "")));
+    }
+
+    /// Returns the former cells that the wine does not have again.
+    Map<String, String> notUndone(NewProduct now) {
+        var cells = ProductSheet.cells(now);
+        Map<String, String> former = new HashMap<>(Objects.requireNonNull(formerCells));
+        former.entrySet().removeIf(it -> it.getValue().equals(cells.getOrDefault(it.getKey(), "")));
+        return former;
+    }
+
+    /// Returns the former text of the cells that have not been changed since the import.
+    Map<String, String> restorable(NewProduct now) {
+        var former = notUndone(now);
+        if (storedCells == null) {
+            return isEdited(now) ? Map.of() : former;
+        }
+        var cells = ProductSheet.cells(now);
+        return without(
+                former,
+                storedCells.keySet().stream()
+                        .filter(it -> !cells.getOrDefault(it, "").equals(storedCells.get(it)))
+                        .filter(it -> !cells.getOrDefault(it, "").equals(Objects.requireNonNull(formerCells).get(it)))
+                        .toList());
+    }
+
+    /// Returns the former cells without these columns, which stay as they are.
+    static Map<String, String> without(Map<String, String> former, Collection<String> columns) {
+        Map<String, String> rest = new HashMap<>(former);
+        columns.forEach(rest::remove);
+        if (columns.stream().anyMatch(SIZE::contains)) {
+            rest.remove(PRICE);
+        }
+        return rest;
     }
 
     boolean isEdited(NewProduct now) {

@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 class ImportedWines {
 
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final TypeReference<Map<String, String>> CELLS = new TypeReference<>() {};
 
     private final Commitments commitments;
@@ -54,20 +55,18 @@ class ImportedWines {
                         .toList();
         jdbc.sql(
                         """
-                        insert into product_import_wine (import_id, product_id, former_cells, fingerprint,
-                                                         held_back, stored_at)
-                        select :importId, id, nullif(cells, 'null'), fingerprint, held_back, :at
-                        from unnest(:ids::uuid[], :cells::jsonb[], :fingerprints::text[], :heldBack::boolean[])
-                             as stored (id, cells, fingerprint, held_back)
+                        insert into product_import_wine (import_id, product_id, former_cells, stored_cells,
+                                                         fingerprint, held_back, stored_at)
+                        select :importId, id, nullif(former, 'null'), nullif(cells, 'null'), fingerprint, held_back, :at
+                        from unnest(:ids::uuid[], :former::jsonb[], :cells::jsonb[], :fingerprints::text[],
+                                    :heldBack::boolean[])
+                             as stored (id, former, cells, fingerprint, held_back)
                         """)
                 .param("importId", importId)
                 .param("at", utc(stored.at()))
                 .param("ids", texts(wines, ImportedWine::id))
-                .param(
-                        "cells",
-                        texts(
-                                wines,
-                                it -> JsonMapper.shared().writeValueAsString(it.formerCells())))
+                .param("former", texts(wines, it -> JSON.writeValueAsString(it.formerCells())))
+                .param("cells", texts(wines, it -> JSON.writeValueAsString(it.storedCells())))
                 .param("fingerprints", texts(wines, ImportedWine::fingerprint))
                 .param("heldBack", booleans(wines, it -> heldBack.contains(it.id())))
                 .update();
@@ -104,7 +103,8 @@ class ImportedWines {
     List<ImportedWine> nextToUndo(UUID importId) {
         return jdbc.sql(
                         """
-                        select product_id, coalesce(former_cells, 'null') as cells, fingerprint
+                        select product_id, coalesce(former_cells, 'null') as former,
+                               coalesce(stored_cells, 'null') as cells, fingerprint
                         from product_import_wine
                         where import_id = :importId and kept_because is null
                         order by product_id limit :max
@@ -114,23 +114,24 @@ class ImportedWines {
                 .query((row, _) ->
                         new ImportedWine(
                                 productId(row),
-                                JsonMapper.shared().readValue(row.getString("cells"), CELLS),
+                                JSON.readValue(row.getString("former"), CELLS),
+JSON.readValue(row.getString("cells"), CELLS),
                                 row.getString("fingerprint")))
                 .list();
     }
 
-    /// Returns the wines that the shop has used since the import. It locks the stock of all, so
+    /// Returns the new wines that the shop has used since the import. It locks the stock of all, so
     /// that no order or sale gets one until the transaction ends.
-    Map<ProductId, Reason> usedSince(UUID importId, Collection<ProductId> ids) {
+    Map<ProductId, Reason> newAndUsed(UUID importId, Collection<ProductId> ids) {
         commitments.lock(ids);
         // The condition on updated_at lets its index skip the holds from before the import.
         return jdbc
                 .sql(
                         """
                         with wine as (
-                            select product_id, stored_at, former_cells is null as is_new
+                            select product_id, stored_at
                             from product_import_wine
-                            where import_id = :importId and product_id = any(:ids::uuid[]))
+                            where import_id = :importId and product_id = any(:ids::uuid[]) and former_cells is null)
                         select distinct on (product_id) product_id, reason
                         from (select product_id, 1, 'ORDERED' from wine join stock_hold using (product_id)
                               where created_at >= stored_at and state <> 'REFUSED'
@@ -142,10 +143,10 @@ class ImportedWines {
                               where state = 'OPEN' or created_at >= stored_at
                               union all
                               select product_id, 3, 'STOCK_CHANGED' from wine join stock_movement using (product_id)
-                              where is_new and kind <> 'INITIAL'
+                              where kind <> 'INITIAL'
                               union all
                               select product_id, 4, 'EDITED' from wine join product_photo using (product_id)
-                              where is_new) used (product_id, rank, reason)
+                             ) used (product_id, rank, reason)
                         order by product_id, rank
                         """)
                 .param("importId", importId)
@@ -158,16 +159,20 @@ class ImportedWines {
     }
 
     /// Notes why wines of a batch were kept, and forgets the others, which are undone.
-    void settle(UUID importId, List<ProductId> batch, Map<ProductId, Reason> kept) {
+    ///
+    /// @param notUndone the former cells that each kept wine has not got back, unless it is new
+    void settle(UUID importId, List<ProductId> batch, Map<ProductId, Reason> kept, Map<ProductId, Map<String, String>> notUndone) {
         jdbc.sql(
                         """
                         update product_import_wine
-                        set kept_because = (:reasons::text[])[array_position(:ids::uuid[], product_id)]
-                        where import_id = :importId and product_id = any(:ids::uuid[])
+                        set kept_because = reason, former_cells = nullif(former, 'null')
+                        from unnest(:ids::uuid[], :reasons::text[], :former::jsonb[]) as kept (id, reason, former)
+                        where import_id = :importId and product_id = id
                         """)
                 .param("importId", importId)
                 .param("ids", texts(kept.entrySet(), Map.Entry::getKey))
                 .param("reasons", texts(kept.entrySet(), Map.Entry::getValue))
+                .param("former", texts(kept.entrySet(), it -> JSON.writeValueAsString(notUndone.get(it.getKey()))))
                 .update();
         jdbc.sql(
                         """
@@ -190,7 +195,8 @@ class ImportedWines {
     List<KeptWine> kept(UUID importId) {
         return jdbc.sql(
                         """
-                        select product_id, title ->> 'en' as title, kept_because
+                        select product_id, title ->> 'en' as title, kept_because,
+                               array(select jsonb_object_keys(former_cells) order by 1) as fields
                         from product_import_wine join product on id = product_id
                         where import_id = :importId and kept_because is not null
                         order by sort_name, id
@@ -200,7 +206,8 @@ class ImportedWines {
                         new KeptWine(
                                 productId(row),
                                 row.getString("title"),
-                                Reason.valueOf(row.getString("kept_because"))))
+                                Reason.valueOf(row.getString("kept_because")),
+ List.of((String[]) row.getArray("fields").getArray())))
                 .list();
     }
 

@@ -1,10 +1,12 @@
 package com.winemall.product.imports;
 
+import java.util.List;
 import com.winemall.contracts.ProductId;
 
-/// A wine that stays as it is, although its import was undone.
-
-record KeptWine(ProductId id, String title, Reason reason) {
+/// A wine whose import could not be undone, or only in part.
+///
+/// @param fields those that have not got their former values; empty for a new wine
+record KeptWine(ProductId id, String title, Reason reason, List<String> fields) {
 
     enum Reason {
         ORDERED,
