@@ -75,6 +75,7 @@
     <altcha.version>1.3.0</altcha.version>
     <jsoup.version>1.23.1</jsoup.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
+    <commons-validator.version>1.11.0</commons-validator.version>
     <zxing.version>3.5.4</zxing.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
 
@@ -387,6 +388,18 @@
             <!-- Signing and verifying do not use it. -->
             <groupId>com.google.guava</groupId>
             <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>commons-validator</groupId>
+        <artifactId>commons-validator</artifactId>
+        <version>${commons-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only its framework for XML forms needs other libraries. -->
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

@@ -13099,6 +13099,10 @@ components:
     KeptWine:
       type: object
       properties:
+        fields:
+          type: array
+          items:
+            type: string
         id:
           type: string
           format: uuid
@@ -13114,6 +13118,7 @@ components:
         title:
           type: string
       required:
+      - fields
       - id
       - reason
       - title
@@ -18520,7 +18525,7 @@ components:
       properties:
         barcode:
           type: string
-          maxLength: 100
+          maxLength: 500
           minLength: 0
         productId:
           type: string

@@ -8,6 +8,7 @@ import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
+import { hasCode } from "../gtin";
 import { CarrierField } from "../order/CarrierField";
 import { shortId, winesOf } from "../order/OrdersPage";
 import paths from "../paths.json";
@@ -81,10 +82,6 @@ export function BenchPage({ id }: { id: string }) {
     </Board>
   );
 }
-
-/** A scanner sends the same barcode with 12, 13 or 14 digits, which differ in their leading zeros. */
-const hasCode = ({ sku, lwin, barcode }: Wine, code: string) =>
-  [sku, lwin].includes(code) || barcode?.padStart(14, "0") === code.padStart(14, "0");
 
 type Props = { order: Order; post: (...step: Step) => void; isBusy: boolean };
 

@@ -12,6 +12,7 @@ import {
 } from "../../common/language";
 import { messages } from "../../messages";
 import { amountOf, MoneyField } from "../MoneyField";
+import { hasCheckDigit } from "../gtin";
 import { text } from "../text";
 import { TextArea } from "../TextArea";
 import { TRANSLATED, translationFields, translationLabel } from "./fieldLabels";
@@ -197,6 +198,10 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             inputmode="numeric"
             pattern="\d{8}|\d{12,14}"
             defaultValue={wine?.barcode ?? ""}
+            onInput={({ currentTarget: field }) => {
+              const isAccepted = hasCheckDigit(field.value) || (!isNew && field.value === wine?.barcode);
+              field.setCustomValidity(isAccepted ? "" : text.wrongCheckDigit);
+            }}
           />
           <Field name="lwin" label="LWIN" hint={text.lwinHint} defaultValue={wine?.lwin ?? ""} />
           <Amount name="reorderPoint" label={text.reorderPoint} />

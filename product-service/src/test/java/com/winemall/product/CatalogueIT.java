@@ -615,6 +615,7 @@ class CatalogueIT {
                         Map.of("type", "PURPLE"),
                         Map.of("grapes", List.of(" ")),
                         Map.of("barcode", "12345"),
+                        Map.of("barcode", "4006381333932"),
                         Map.of("initialStock", -1),
                         Map.of("initialStock", 1e9),
                         Map.of("reorderQuantity", 0),

@@ -1,9 +1,5 @@
 package com.winemall.product;
 
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,12 +23,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
+import tools.jackson.databind.JsonNode;
 
 /// What the merchant does after an import: publishing its drafts, and undoing it.
 @ProductServiceTest
@@ -127,7 +127,11 @@ class ImportReversalIT {
     void an_ordered_wine_stays_the_same_wine_and_keeps_the_price_of_its_size(
             String field, int value, long price, String kept) {
         var wine = wines.add(Map.of("vintage", 2019));
-        var id = imported("", "id,price,description,%s\n%s,270000,Plums,%d".formatted(field, wine, value));
+        var id =
+                imported(
+                        "",
+                        "id,price,description,%s\n%s,270000,Plums,%d"
+                                .formatted(field, wine, value));
         order(wine);
 
         assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
@@ -270,7 +274,11 @@ class ImportReversalIT {
     }
 
     private List<String> keptFields(String id) {
-        return imports.get("/jobs/" + id + "/kept-wines").at("/0/fields").valueStream().map(JsonNode::asString).toList();
+        return imports.get("/jobs/" + id + "/kept-wines")
+                .at("/0/fields")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
     }
 
     private long price(ProductId wine) {

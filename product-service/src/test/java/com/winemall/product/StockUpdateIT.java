@@ -1,11 +1,5 @@
 package com.winemall.product;
 
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
-import com.winemall.contracts.SaleId;
-import com.winemall.product.stock.StockCommandHandler;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -25,10 +20,13 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.OpenOrders;
+import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +35,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
@@ -60,7 +61,11 @@ class StockUpdateIT {
     private final Wines wines;
     private final ProductId wine;
 
-    StockUpdateIT(@LocalServerPort int port, @Autowired OpenOrders openOrders, @Autowired RecordedDepartures departures, @Autowired StockCommandHandler stock) {
+    StockUpdateIT(
+            @LocalServerPort int port,
+            @Autowired OpenOrders openOrders,
+            @Autowired RecordedDepartures departures,
+            @Autowired StockCommandHandler stock) {
         this.departures = departures;
         this.stock = stock;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
@@ -276,6 +281,42 @@ class StockUpdateIT {
                 .exchange()
                 .expectStatus()
                 .isOk();
+    }
+
+    @Test
+    void a_case_is_sold_and_found_by_the_qr_code_of_its_own_ean() {
+        wines.change(wine, Map.of("packSize", 6, "barcode", "5012345678900")).expectStatus().isOk();
+        var link = "https://example.com/01/05012345678900/10/L42";
+
+        assertThat(scan(link)).isEqualTo("RECORDED");
+
+        assertOnHand(9);
+        var found =
+                answer(
+                        http.get()
+                                .uri("/api/products?q={link}", link)
+                                .header("Authorization", "Bearer " + till)
+                                .exchange());
+        assertThat(found.findValuesAsString("sku")).containsExactly(sku);
+    }
+
+    @Test
+    void a_wrong_check_digit_is_refused_unless_it_is_stored_already(@Autowired JdbcClient jdbc) {
+        var wrong = "5012345678918";
+        wines.change(wine, Map.of("barcode", wrong)).expectStatus().isBadRequest();
+
+        jdbc.sql("update product set barcode = ? where id = ?")
+                .params(wrong, wine.value())
+                .update();
+
+        wines.change(wine, Map.of("barcode", wrong, "price", 50_000)).expectStatus().isOk();
+        assertThat(scan(wrong)).isEqualTo("RECORDED");
+        assertOnHand(9);
+    }
+
+    private String scan(String barcode) {
+        var lines = List.of(Map.of("barcode", barcode, "quantity", -1));
+        return call(Map.of("kind", "DIFFERENCES", "reference", "scan", "lines", lines));
     }
 
     @Test

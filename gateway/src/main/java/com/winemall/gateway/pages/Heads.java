@@ -3,6 +3,7 @@ package com.winemall.gateway.pages;
 import com.winemall.contracts.Language;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Gtin;
 import com.winemall.settings.Look;
 import com.winemall.settings.Messages;
 import java.math.BigDecimal;
@@ -182,10 +183,10 @@ class Heads {
         product.put("@context", SCHEMA).put("@type", "Product");
         product.put("name", name).put("description", description).put("image", picture);
         product.put("sku", textOr(wine, "sku", wine.path("id").asString()));
-        // The barcode is that of one bottle, so search engines would compare a case's price with
-        // it.
-        if (wine.hasNonNull("barcode") && wine.path("packSize").asInt(1) == 1) {
-            product.put("gtin", wine.path("barcode").asString());
+        // A case may have the barcode of its bottles, with whose price search engines would compare
+        // its own.
+        if (wine.path("packSize").asInt(1) == 1) {
+            Gtin.of(textOr(wine, "barcode", "")).ifPresent(it -> product.put("gtin", it.digits()));
         }
         product.putObject("brand")
                 .put("@type", "Brand")

@@ -8,6 +8,7 @@ import com.winemall.product.ProductProblem;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.ReviewStockHandler;
+import com.winemall.settings.Gtin;
 import com.winemall.settings.SharedRead;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
@@ -137,6 +138,7 @@ class ProductController {
 
     private ResponseEntity<Product> add(NewProduct product) {
         refuse(product.wine().bottling().contradictions());
+        refuseMistyped(product.wine().barcode(), null);
         var id = new ProductId(ids.next());
         products.addAll(Map.of(id, product), clock.instant(), Indexing.NOW);
         reviewing.handleAll(Map.of(id, product.takesOrders()));
@@ -179,6 +181,7 @@ class ProductController {
                 throw ProductProblem.notFound(id);
             }
             var product = changedFields.ofRequest(change.applyTo(before));
+            refuseMistyped(product.wine().barcode(), before.wine().barcode());
             changed.put(id, product);
             takingOrders.put(id, product.takesOrders());
         }
@@ -192,6 +195,13 @@ class ProductController {
             productIds.forEach(formerPrices::disown);
         }
         reviewing.handleAll(takingOrders);
+    }
+
+    /// A wrong barcode that is already stored does not keep the wine from being changed.
+    private static void refuseMistyped(@Nullable String barcode, @Nullable String stored) {
+        if (barcode != null && !barcode.equals(stored) && !Gtin.isValid(barcode)) {
+            throw ProblemException.invalid("barcode", Barcode.WRONG_CHECK_DIGIT);
+        }
     }
 
     @Operation(summary = "Delete a wine that was never ordered")

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Feature;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.settings.Gtin;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// @param nonVintage true for a blend of several years; see [Bottling]
 /// @param packSize bottles that are sold together
 /// @param sku the merchant's own number; no two wines have the same
-/// @param barcode the number under the bars on the bottle; vintages may share it
+/// @param barcode the number under the bars on the bottle or the case; vintages may share it
 /// @param abv alcohol by volume, in percent
 /// @param price of what is sold: a bottle or a pack
 /// @param status if absent, the wine is published
@@ -66,7 +67,7 @@ public record Wine(
         @Nullable @Pattern(regexp = Bottling.LWIN, message = "must have 7, 11, 16 or 18 digits")
                 String lwin,
         @Nullable @Pattern(regexp = Wine.NOT_BLANK) @Size(max = 60) String sku,
-        @Nullable @Pattern(regexp = Barcode.PATTERN, message = Barcode.RULE) String barcode,
+        @Nullable @Pattern(regexp = Gtin.PATTERN, message = Barcode.RULE) String barcode,
         @Nullable @DecimalMin("0") @DecimalMax("60") BigDecimal abv,
         @NotNull @Min(1) @Max(Wine.PRICE_MAX) Long price,
         @Enumerated(EnumType.STRING) WineStatus status,

@@ -1,14 +1,14 @@
 package com.winemall.product.imports;
 
-import java.util.Map;
-import com.winemall.product.catalogue.NewProduct;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.DeleteProductHandler;
+import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRows;
 import com.winemall.product.imports.KeptWine.Reason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -62,7 +62,8 @@ class ImportReversal {
         deleting.handleAll(toDelete)
                 .forEach((id, outcome) -> reason(outcome).ifPresent(it -> kept.put(id, it)));
         restore(toRestore, winesOfImport, kept);
-        imported.settle(importId, ids, kept, cellsNotUndone(batch, rows.lock(List.copyOf(kept.keySet()))));
+        imported.settle(
+                importId, ids, kept, cellsNotUndone(batch, rows.lock(List.copyOf(kept.keySet()))));
         return new Batch(batch.size() - kept.size(), kept.size());
     }
 
@@ -88,7 +89,8 @@ class ImportReversal {
         restore(again, winesOfImport, kept);
     }
 
-    private static Map<ProductId, Map<String, String>> cellsNotUndone(List<ImportedWine> batch, Map<ProductId, NewProduct> kept) {
+    private static Map<ProductId, Map<String, String>> cellsNotUndone(
+            List<ImportedWine> batch, Map<ProductId, NewProduct> kept) {
         Map<ProductId, Map<String, String>> cells = new HashMap<>();
         for (var wine : batch) {
             var product = kept.get(wine.id());

@@ -1,17 +1,17 @@
 package com.winemall.product.imports;
 
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.DigestUtils;
 
@@ -19,8 +19,8 @@ import org.springframework.util.DigestUtils;
 ///
 /// @param formerCells the earlier text of each cell that the import has changed; null for a new
 ///   wine
-/// @param storedCells those cells and the cells of the wine's size, as the import has left them; null
-///   for a new wine, and if version 1.0.0 has stored the row
+/// @param storedCells those cells and the cells of the wine's size, as the import has left them;
+///   null for a new wine, and if version 1.0.0 has stored the row
 /// @param fingerprint of the wine's cells after the import. Unlike the time of the last change, it
 ///   matches again when a later import has been undone
 record ImportedWine(
@@ -53,7 +53,8 @@ record ImportedWine(
     }
 
     private static Map<String, String> cellsOf(Map<String, String> row, Stream<String> columns) {
-        return columns.distinct().collect(Collectors.toMap(it -> it, it -> row.getOrDefault(it, "")));
+        return columns.distinct()
+                .collect(Collectors.toMap(it -> it, it -> row.getOrDefault(it, "")));
     }
 
     /// Returns the former cells that the wine does not have again.
@@ -75,7 +76,9 @@ record ImportedWine(
                 former,
                 storedCells.keySet().stream()
                         .filter(it -> !cells.getOrDefault(it, "").equals(storedCells.get(it)))
-                        .filter(it -> !cells.getOrDefault(it, "").equals(Objects.requireNonNull(formerCells).get(it)))
+                        .filter(it ->
+                                !cells.getOrDefault(it, "")
+                                        .equals(Objects.requireNonNull(formerCells).get(it)))
                         .toList());
     }
 

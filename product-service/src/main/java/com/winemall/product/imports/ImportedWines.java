@@ -115,7 +115,7 @@ class ImportedWines {
                         new ImportedWine(
                                 productId(row),
                                 JSON.readValue(row.getString("former"), CELLS),
-JSON.readValue(row.getString("cells"), CELLS),
+                                JSON.readValue(row.getString("cells"), CELLS),
                                 row.getString("fingerprint")))
                 .list();
     }
@@ -161,7 +161,11 @@ JSON.readValue(row.getString("cells"), CELLS),
     /// Notes why wines of a batch were kept, and forgets the others, which are undone.
     ///
     /// @param notUndone the former cells that each kept wine has not got back, unless it is new
-    void settle(UUID importId, List<ProductId> batch, Map<ProductId, Reason> kept, Map<ProductId, Map<String, String>> notUndone) {
+    void settle(
+            UUID importId,
+            List<ProductId> batch,
+            Map<ProductId, Reason> kept,
+            Map<ProductId, Map<String, String>> notUndone) {
         jdbc.sql(
                         """
                         update product_import_wine
@@ -172,7 +176,11 @@ JSON.readValue(row.getString("cells"), CELLS),
                 .param("importId", importId)
                 .param("ids", texts(kept.entrySet(), Map.Entry::getKey))
                 .param("reasons", texts(kept.entrySet(), Map.Entry::getValue))
-                .param("former", texts(kept.entrySet(), it -> JSON.writeValueAsString(notUndone.get(it.getKey()))))
+                .param(
+                        "former",
+                        texts(
+                                kept.entrySet(),
+                                it -> JSON.writeValueAsString(notUndone.get(it.getKey()))))
                 .update();
         jdbc.sql(
                         """
@@ -207,7 +215,7 @@ JSON.readValue(row.getString("cells"), CELLS),
                                 productId(row),
                                 row.getString("title"),
                                 Reason.valueOf(row.getString("kept_because")),
- List.of((String[]) row.getArray("fields").getArray())))
+                                List.of((String[]) row.getArray("fields").getArray())))
                 .list();
     }
 

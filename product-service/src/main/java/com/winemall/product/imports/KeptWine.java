@@ -1,7 +1,7 @@
 package com.winemall.product.imports;
 
-import java.util.List;
 import com.winemall.contracts.ProductId;
+import java.util.List;
 
 /// A wine whose import could not be undone, or only in part.
 ///

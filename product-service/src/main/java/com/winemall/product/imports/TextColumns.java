@@ -3,6 +3,7 @@ package com.winemall.product.imports;
 import com.winemall.product.catalogue.Barcode;
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.imports.ImportRemark.Code;
+import com.winemall.settings.Gtin;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -122,11 +123,8 @@ final class TextColumns {
         var barcode = Barcode.read(text);
         if (barcode.isPresent()) {
             row.put("barcode", barcode.get());
-            if (!Barcode.hasCheckDigit(barcode.get())) {
-                row.remark(
-                        "barcode",
-                        Code.CHECK_DIGIT,
-                        "has a wrong check digit, so it is probably mistyped");
+            if (!Gtin.isValid(barcode.get())) {
+                row.remark("barcode", Code.CHECK_DIGIT, Barcode.WRONG_CHECK_DIGIT);
             }
         } else if (!text.isEmpty()) {
             row.remark("barcode", Code.IGNORED, "is left out, because it " + Barcode.RULE);

@@ -1,8 +1,8 @@
 package com.winemall.product.imports;
 
-import com.winemall.product.catalogue.Barcode;
 import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.vocabulary.TermList;
+import com.winemall.settings.Gtin;
 import com.winemall.spreadsheets.ColumnEvidence;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
@@ -119,10 +119,7 @@ final class WineListLayout {
             case ProductSheet.INITIAL_STOCK -> weighed(field, WrittenNumbers::isCount);
             case "sku" -> weighed(field, _ -> true);
             case "barcode" ->
-                    weighed(
-                            field,
-                            _ -> true,
-                            it -> it.matches("\\d{12,14}") && Barcode.hasCheckDigit(it));
+                    weighed(field, _ -> true, it -> it.matches("\\d{12,14}") && Gtin.isValid(it));
             case "status", "published" -> weighed(field, StatusColumns::isStatus);
             case ProductSheet.FOR_SALE -> weighed(field, StatusColumns::isYesOrNo);
             case ProductSheet.SCORES -> weighed(field, it -> Scores.ofCell(it).isPresent());

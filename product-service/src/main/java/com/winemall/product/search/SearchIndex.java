@@ -2,6 +2,7 @@ package com.winemall.product.search;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.product.catalogue.Barcode;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,10 +67,11 @@ class SearchIndex {
         return jdbc.sql(
                         """
                         select id from product
-                        where ltrim(lower(:number), '0') in (ltrim(lower(sku), '0'), ltrim(barcode, '0'))
+                        where ltrim(lower(sku), '0') = ltrim(lower(:number), '0') or ltrim(barcode, '0') = :barcode
                         order by sort_name, id
                         """)
                 .param("number", number)
+                .param("barcode", Barcode.key(Barcode.read(number).orElse(number)))
                 .query((row, _) -> row.getObject("id", UUID.class))
                 .list();
     }

@@ -105,7 +105,14 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
         Units plus(int more) {
             return new Units(
-                    productId, quantity + more, price, givenBack, writtenOff, writtenOffElsewhere, taken, promised);
+                    productId,
+                    quantity + more,
+                    price,
+                    givenBack,
+                    writtenOff,
+                    writtenOffElsewhere,
+                    taken,
+                    promised);
         }
 
         /// Units that the sale no longer counts on go first, and do not make it smaller again.
@@ -123,7 +130,15 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         }
 
         Units promising(Promise next) {
-            return new Units(productId, quantity, price, givenBack, writtenOff, writtenOffElsewhere, taken, next);
+            return new Units(
+                    productId,
+                    quantity,
+                    price,
+                    givenBack,
+                    writtenOff,
+                    writtenOffElsewhere,
+                    taken,
+                    next);
         }
 
         /// @param newlyBooked written-off units that enter the ledger now

@@ -43,7 +43,8 @@ public class SellAtCounterHandler {
     /// See [StockBatch#returnToCounter].
     public void takeBack(ProductId productId, int units, int found, String reference) {
         changes.changeAll(
-                Set.of(productId), batch -> batch.returnToCounter(productId, units, found, reference));
+                Set.of(productId),
+                batch -> batch.returnToCounter(productId, units, found, reference));
         log.atInfo()
                 .addKeyValue("productId", productId)
                 .addKeyValue("quantity", units)

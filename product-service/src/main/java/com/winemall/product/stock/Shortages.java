@@ -1,6 +1,5 @@
 package com.winemall.product.stock;
 
-import java.util.stream.Stream;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Keeps the [Deficit] of each product in one batch. The newest paid orders that are still in the
 /// shop are short, and every unit that comes in goes to them first.
@@ -49,7 +49,8 @@ final class Shortages {
     void load(Stock stock, Collection<Hold> paid) {
         unsent.put(
                 stock.productId(),
-                newestFirst(paid.stream().filter(hold -> hold.productId().equals(stock.productId()))));
+                newestFirst(
+                        paid.stream().filter(hold -> hold.productId().equals(stock.productId()))));
         settle(stock);
     }
 

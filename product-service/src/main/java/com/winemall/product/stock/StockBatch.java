@@ -90,7 +90,8 @@ public final class StockBatch {
     }
 
     /// Adds the holds of paid orders that are still in the shop. They are needed, before any
-    /// change, for products that have a [Deficit], are sold at the counter or are written off by a sale.
+    /// change, for products that have a [Deficit], are sold at the counter or are written off by a
+    /// sale.
     public void loadUnsent(Collection<Hold> paid) {
         stocks.values().forEach(stock -> shortages.load(stock, paid));
     }
@@ -215,7 +216,8 @@ public final class StockBatch {
         movements.add(new Movement(productId, kind, units, reference, "Reported by a till"));
         if (undone > 0) {
             var reason = "The till had sold more than the books said";
-            movements.add(new Movement(productId, kind, -undone, Movement.FOUND + reference, reason));
+            movements.add(
+                    new Movement(productId, kind, -undone, Movement.FOUND + reference, reason));
         }
         queue.serve(stock);
     }

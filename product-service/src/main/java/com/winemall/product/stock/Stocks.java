@@ -15,11 +15,17 @@ public interface Stocks {
     /// its expired holds, and reads the previous holds of the orders. An unknown product has no
     /// stock in the batch.
     ///
-    /// @param withAllClaims whether to add all open allotments of these products, and all orders whose
-    ///   units are in the shop
-    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, boolean withAllClaims, Instant now);
+    /// @param withAllClaims whether to add all open allotments of these products, and all orders
+    ///   whose units are in the shop
+    StockBatch load(
+            Set<ProductId> products,
+            Set<OrderId> orders,
+            Set<SaleId> sales,
+            boolean withAllClaims,
+            Instant now);
 
-    default StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now) {
+    default StockBatch load(
+            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now) {
         return load(products, orders, sales, false, now);
     }
 

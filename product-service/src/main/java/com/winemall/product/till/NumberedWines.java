@@ -41,15 +41,19 @@ final class NumberedWines {
 
     private Match findByBarcode(WineNumber number, UpdateKind kind) {
         // A wine with another SKU than the line's is probably another vintage.
+        var sharing = byBarcode.getOrDefault(number.barcodeKey(), List.of());
         var all =
-                byBarcode.getOrDefault(number.barcodeKey(), List.of()).stream()
+                sharing.stream()
                         .filter(it -> number.sku().isEmpty() || it.sku().isEmpty())
                         .toList();
         if (all.isEmpty() || number.barcode().isEmpty()) {
             return new Match.None(Outcome.UNKNOWN);
         }
         var current = preferring(all, it -> !it.archived());
-        if (number.hasBarcodeOfCase()) {
+        // A barcode that no single bottle has, not even an archived one, is the case's own.
+        boolean isOfBottle =
+                number.hasBarcodeOfBottle() || sharing.stream().anyMatch(it -> it.packSize() == 1);
+        if (number.hasBarcodeOfCase() || !isOfBottle) {
             return only(current);
         }
         // A scanner has read one bottle, but a count may or may not include the bottles in cases.

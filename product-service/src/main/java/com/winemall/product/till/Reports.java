@@ -1,13 +1,13 @@
 package com.winemall.product.till;
 
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import com.winemall.product.stock.Movement;
 import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.product.stock.Movement;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -144,7 +144,7 @@ class StockUpdateController {
     record StockUpdateLine(
             @Nullable UUID productId,
             @Nullable @Size(max = 100) String sku,
-            @Nullable @Size(max = 100) String barcode,
+            @Nullable @Size(max = 500) String barcode,
             @NotNull @Min(-Report.QUANTITY_MAX) @Max(Report.QUANTITY_MAX) Integer quantity)
             implements StrictBody {
 

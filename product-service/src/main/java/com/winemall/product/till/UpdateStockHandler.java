@@ -1,14 +1,8 @@
 package com.winemall.product.till;
 
-import java.time.Duration;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
-import java.time.Instant;
-import java.util.UUID;
-import java.util.Collections;
-import java.util.Set;
-import static java.util.stream.Collectors.toSet;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.CorrectStockHandler;
@@ -21,13 +15,19 @@ import com.winemall.product.till.NumberedWines.Match;
 import com.winemall.product.till.StockUpdateResult.Outcome;
 import com.winemall.product.till.StockUpdateResult.StockLineResult;
 import com.winemall.product.till.StockUpdateResult.WineStockChange;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -81,7 +81,9 @@ class UpdateStockHandler {
         var now = clock.instant();
         var gone = departuresBefore(update, byWine.keySet(), now);
         byWine.forEach((wine, lines) -> {
-            var own = new WineUpdate(wine, lines, gone.getOrDefault(wine.id().value(), List.of()), now);
+            var own =
+                    new WineUpdate(
+                            wine, lines, gone.getOrDefault(wine.id().value(), List.of()), now);
             transaction.executeWithoutResult(_ -> updateWine(update, own, result));
         });
         result.lines().sort(Comparator.comparingInt(StockLineResult::line));
@@ -89,7 +91,8 @@ class UpdateStockHandler {
     }
 
     /// All lines of a count have the same time. Differences do not depend on order-service.
-    private Map<UUID, List<Departure>> departuresBefore(UpdateStock update, Set<Candidate> wines, Instant now) {
+    private Map<UUID, List<Departure>> departuresBefore(
+            UpdateStock update, Set<Candidate> wines, Instant now) {
         if (update.kind() != UpdateKind.COUNT || wines.isEmpty()) {
             return Map.of();
         }
@@ -190,5 +193,6 @@ class UpdateStockHandler {
     }
 
     /// @param departures empty unless the lines are a count
-    private record WineUpdate(Candidate wine, List<UpdateLine> lines, List<Departure> departures, Instant now) {}
+    private record WineUpdate(
+            Candidate wine, List<UpdateLine> lines, List<Departure> departures, Instant now) {}
 }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 record WineNumber(@Nullable ProductId id, String sku, String barcode) {
 
     private static final int CASE_CODE_DIGITS = 14;
+    private static final int SMALL_ITEM_DIGITS = 8;
 
     /// Leading zeros are left out, because spreadsheets drop them.
     String skuKey() {
@@ -22,6 +23,12 @@ record WineNumber(@Nullable ProductId id, String sku, String barcode) {
     /// GS1 gives codes of 14 digits only to outer packaging.
     boolean hasBarcodeOfCase() {
         return barcodeKey().length() == CASE_CODE_DIGITS;
+    }
+
+    /// GS1 gives codes of 8 digits only to small items, so a case can only have that of its
+    /// bottles.
+    boolean hasBarcodeOfBottle() {
+        return barcodeKey().length() <= SMALL_ITEM_DIGITS;
     }
 
     String shown() {

@@ -226,7 +226,10 @@ class CounterSaleTest {
         handle(Asked.reserve(order(1), SALE, units(1)));
         sell(1);
 
-        change(it -> List.of(it.handle(Asked.commit(order(1), units(1))), it.handle(Asked.reduce(SALE, 0, 1))));
+        change(it ->
+                List.of(
+                        it.handle(Asked.commit(order(1), units(1))),
+                        it.handle(Asked.reduce(SALE, 0, 1))));
 
         assertThat(shortOrders()).containsExactly(order(1));
     }

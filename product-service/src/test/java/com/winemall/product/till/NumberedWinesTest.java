@@ -23,6 +23,10 @@ class NumberedWinesTest {
                             wine("new", "033333333333", 1, false),
                             wine("only-case", "44444444", 6, false),
                             wine("carton", "15555555555555", 6, false),
+                            wine("own-ean", "4006381333931", 6, false),
+                            wine("own-14", "05012345678900", 6, false),
+                            wine("gone", "7804320000001", 1, true),
+                            wine("its-case", "7804320000001", 6, false),
                             wine("007", "", 1, false),
                             wine("08", "", 1, false),
                             wine("008", "", 1, false)));
@@ -39,6 +43,13 @@ class NumberedWinesTest {
                     next, 033333333333,   COUNT,       UNKNOWN
                     '',   44444444,       DIFFERENCES, AMBIGUOUS
                     '',   15555555555555, DIFFERENCES, carton
+                    '',   4006381333931,  DIFFERENCES, own-ean
+                    '',   4006381333931,  COUNT,       own-ean
+                    '',   05012345678900, DIFFERENCES, own-14
+                    '',   7804320000001,  DIFFERENCES, AMBIGUOUS
+                    '',   4006381333932,  DIFFERENCES, UNKNOWN
+                    '',   (01)04006381333931(10)L42, DIFFERENCES, own-ean
+                    '',   https://example.com/01/00033333333333/10/L42, DIFFERENCES, new
                     7,    '',             COUNT,       007
                     8,    '',             COUNT,       AMBIGUOUS
                     08,   '',             COUNT,       08

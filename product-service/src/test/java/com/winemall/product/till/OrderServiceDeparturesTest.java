@@ -15,7 +15,9 @@ class OrderServiceDeparturesTest {
 
     @Test
     void a_count_is_refused_while_order_service_does_not_answer() {
-        var clients = new ServiceClients(_ -> Instances.valueOf("http://127.0.0.1:1"), "key", RestClient.builder());
+        var clients =
+                new ServiceClients(
+                        _ -> Instances.valueOf("http://127.0.0.1:1"), "key", RestClient.builder());
         var departures = new OrderServiceDepartures(clients);
 
         assertThatThrownBy(() -> departures.until(Instant.EPOCH, Set.of(UUID.randomUUID())))

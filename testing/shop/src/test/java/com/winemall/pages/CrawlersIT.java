@@ -107,6 +107,24 @@ class CrawlersIT {
     }
 
     @Test
+    void a_barcode_that_was_imported_with_a_wrong_check_digit_is_not_published() throws Exception {
+        var wine = wineWithCodes(Map.of());
+        var request =
+                HttpRequest.newBuilder(URI.create(address + "/api/products/imports"))
+                        .header("Authorization", "Bearer " + merchant.login().token())
+                        .header("Content-Type", "text/csv")
+                        .POST(
+                                BodyPublishers.ofString(
+                                        "id,barcode\n" + wine.id() + ",4006381333932"));
+        assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).body())
+                .contains("check digit");
+        assertThat(merchant.read(wine.path()).path("barcode").asString())
+                .isEqualTo("4006381333932");
+
+        assertThat(product(described(pageOf(wine))).has("gtin")).isFalse();
+    }
+
+    @Test
     void a_case_does_not_have_the_barcode_of_its_bottles() {
         var path = pageOf(wineWithCodes(Map.of("packSize", 6, "barcode", "4006381333931")));
 

@@ -667,7 +667,12 @@ final class MerchantLaws {
     /// Is called for a count that has found all bottles of the store.
     void wasCountedRight(Wine wine, int counted) {
         int inBooks = shop.inBooks(wine);
-        require(inBooks == counted, TILL, "A correct count changes %s by %d.", wine, counted - inBooks);
+        require(
+                inBooks == counted,
+                TILL,
+                "A correct count changes %s by %d.",
+                wine,
+                counted - inBooks);
     }
 
     /// Is called after a sale at the counter.

@@ -1,7 +1,5 @@
 package com.winemall.simulation;
 
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
-import com.winemall.order.orders.core.GoneUnits;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -21,6 +19,7 @@ import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.ClosedDays.Period;
 import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.GoneUnits;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
@@ -37,6 +36,7 @@ import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import com.winemall.simulation.SimulatedService.Following;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -297,9 +297,15 @@ final class SimulatedShop {
     int inBooks(Wine wine) {
         List<Departure> departures = new ArrayList<>();
         for (var order : orders.all()) {
-            var gone = new GoneUnits(order, orders.reductionsOf(order.id())).at(now()).get(wine.id());
+            var gone =
+                    new GoneUnits(order, orders.reductionsOf(order.id())).at(now()).get(wine.id());
             if (gone != null) {
-                departures.add(new Departure(order.id().value(), wine.id().value(), gone, order.status().hasLeft()));
+                departures.add(
+                        new Departure(
+                                order.id().value(),
+                                wine.id().value(),
+                                gone,
+                                order.status().hasLeft()));
             }
         }
         return stock.inShop(wine.id(), departures);

@@ -1,8 +1,5 @@
 package com.winemall.simulation;
 
-import com.winemall.product.stock.Movement;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
-import java.util.Set;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
@@ -18,9 +15,11 @@ import com.winemall.product.stock.Allotment;
 import com.winemall.product.stock.Earmark;
 import com.winemall.product.stock.Hold;
 import com.winemall.product.stock.Hold.State;
+import com.winemall.product.stock.Movement;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.simulation.SimulatedService.Following;
+import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -148,7 +148,8 @@ final class SimulatedStock implements SimulatedService {
     }
 
     Following returnToCounter(ProductId wine, int units) {
-        return transaction((batch, _) -> batch.returnToCounter(wine, units, found(wine), "void " + now()));
+        return transaction(
+                (batch, _) -> batch.returnToCounter(wine, units, found(wine), "void " + now()));
     }
 
     /// As `Reports.changeFor`: returns the units that the books have in the shop now.
@@ -161,7 +162,10 @@ final class SimulatedStock implements SimulatedService {
             var departure = told.get(hold.orderId().value());
             if (books != null) {
                 boolean hasLeft = isSent.test(hold.orderId());
-                int gone = departure != null ? departure.units() : hasLeft ? books.bought() : books.writtenOff();
+                int gone =
+                        departure != null
+                                ? departure.units()
+                                : hasLeft ? books.bought() : books.writtenOff();
                 units += books.bought() - gone;
                 if (departure != null && !departure.handedOver() && !hasLeft) {
                     toWriteOff += Math.max(0, gone - books.writtenOff());
@@ -174,7 +178,8 @@ final class SimulatedStock implements SimulatedService {
     /// Returns null unless the order was paid.
     private static PaidUnits booksOf(Hold hold) {
         return switch (hold.state()) {
-            case State.Committed sold -> new PaidUnits(hold.quantity() - sold.givenBack(), sold.writtenOff());
+            case State.Committed sold ->
+                    new PaidUnits(hold.quantity() - sold.givenBack(), sold.writtenOff());
             case State.Returned(int lost) -> new PaidUnits(lost, lost);
             default -> null;
         };
@@ -383,7 +388,8 @@ final class SimulatedStock implements SimulatedService {
 
     /// Units that have left although the books did not have them.
     int found(ProductId wine) {
-        return corrected(it -> it.productId().equals(wine) && it.reference().startsWith(Movement.FOUND));
+        return corrected(
+                it -> it.productId().equals(wine) && it.reference().startsWith(Movement.FOUND));
     }
 
     int writtenOffBy(SaleId sale) {

@@ -1,10 +1,10 @@
 package com.winemall.simulation;
 
-import java.util.function.Consumer;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.order.orders.core.OrderStatus;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The bottles that come and go without an order in a [History].
@@ -52,19 +52,29 @@ final class TillActions {
     /// Follows an action of staff with one at the till, before product-service has heard of the
     /// first.
     private static Action racing(String name, String ofStaff, Consumer<Turn> atTill) {
-        var first = StaffActions.ALL.stream().filter(it -> it.name().equals(ofStaff)).findAny().orElseThrow();
+        var first =
+                StaffActions.ALL.stream()
+                        .filter(it -> it.name().equals(ofStaff))
+                        .findAny()
+                        .orElseThrow();
         return new Action(
                 name + ": " + ofStaff,
                 1,
                 first.suits(),
-                turn -> turn.shop().run(turn.shop().stock.lagDuring(() -> {
-                    int sentences = turn.story().size();
-                    first.play().accept(turn);
-                    if (turn.story().size() > sentences) {
-                        turn.tell("The stock has not heard of that yet.");
-                        atTill.accept(turn);
-                    }
-                })));
+                turn ->
+                        turn.shop()
+                                .run(
+                                        turn.shop()
+                                                .stock
+                                                .lagDuring(() -> {
+                                                    int sentences = turn.story().size();
+                                                    first.play().accept(turn);
+                                                    if (turn.story().size() > sentences) {
+                                                        turn.tell(
+                                                                "The stock has not heard of that yet.");
+                                                        atTill.accept(turn);
+                                                    }
+                                                })));
     }
 
     private static void countRight(Turn turn) {

@@ -48,7 +48,8 @@ class DepartureLookupController implements DepartureLookupApi {
             gone.at(body.at())
                     .forEach((wine, units) ->
                             departures.add(
-                                    new Departure(order.id().value(), wine.value(), units, hasLeft)));
+                                    new Departure(
+                                            order.id().value(), wine.value(), units, hasLeft)));
         }
         return departures;
     }

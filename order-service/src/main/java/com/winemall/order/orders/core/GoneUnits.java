@@ -18,7 +18,8 @@ public record GoneUnits(Order order, List<Reduction> reductions) {
         boolean hasLeft = order.status().hasLeft();
         if ((hasLeft && latestHandover().isAfter(time))
                 || reductions.stream()
-                        .anyMatch(it -> !it.removed().isEmpty() && it.requestedAt().isAfter(time))) {
+                        .anyMatch(
+                                it -> !it.removed().isEmpty() && it.requestedAt().isAfter(time))) {
             return Map.of();
         }
         return order.lines().stream()

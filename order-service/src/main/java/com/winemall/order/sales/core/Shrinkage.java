@@ -34,7 +34,8 @@ public record Shrinkage(
     }
 
     Shrinkage givingBack(int more) {
-        return new Shrinkage(givenBack + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
+        return new Shrinkage(
+                givenBack + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
     }
 
     Shrinkage writingOff(int more, String why, Instant now) {
@@ -46,11 +47,18 @@ public record Shrinkage(
     }
 
     Shrinkage soldAtCounter(int inAll) {
-        return new Shrinkage(givenBack, writtenOff, reason, writtenOffAt, confirmed, taken, inAll - taken);
+        return new Shrinkage(
+                givenBack, writtenOff, reason, writtenOffAt, confirmed, taken, inAll - taken);
     }
 
     Shrinkage leavingPlan(int units) {
         return new Shrinkage(
-                givenBack, writtenOff, reason, writtenOffAt, confirmed, taken + units, lacking - units);
+                givenBack,
+                writtenOff,
+                reason,
+                writtenOffAt,
+                confirmed,
+                taken + units,
+                lacking - units);
     }
 }

@@ -123,7 +123,10 @@ class JdbcSales implements Sales {
                             column("counter_taken", "integer", it -> it.shrinkage().taken()),
                             column("counter_lacking", "integer", it -> it.shrinkage().lacking()),
                             column("write_off_reason", "text", it -> it.shrinkage().reason()),
- column("written_off_at", "timestamptz", it -> it.shrinkage().writtenOffAt()),
+                            column(
+                                    "written_off_at",
+                                    "timestamptz",
+                                    it -> it.shrinkage().writtenOffAt()),
                             column(
                                     "shrinkage_confirmed",
                                     "boolean",
@@ -440,7 +443,7 @@ class JdbcSales implements Sales {
                         row.getInt("given_back"),
                         row.getInt("written_off"),
                         row.getString("write_off_reason"),
- instantOrNull(row, "written_off_at"),
+                        instantOrNull(row, "written_off_at"),
                         row.getBoolean("shrinkage_confirmed"),
                         row.getInt("counter_taken"),
                         row.getInt("counter_lacking")),

@@ -131,7 +131,7 @@ class JdbcAllotments {
                 row.getLong("price"),
                 row.getInt("given_back"),
                 row.getInt("written_off"),
- row.getInt("written_off_elsewhere"),
+                row.getInt("written_off_elsewhere"),
                 row.getInt("taken"),
                 new Promise(row.getInt("promised"), instant(row, "promised_at")));
     }
@@ -147,7 +147,7 @@ class JdbcAllotments {
             @Nullable Integer available,
             int givenBack,
             int writtenOff,
- int writtenOffElsewhere,
+            int writtenOffElsewhere,
             int taken,
             Promise promised) {
 
@@ -168,8 +168,8 @@ class JdbcAllotments {
                                 0,
                                 0,
                                 0,
-0,
- Promise.NONE);
+                                0,
+                                Promise.NONE);
                 case State.Forgone _ ->
                         new AllotmentRow(
                                 allotment,
@@ -182,8 +182,8 @@ class JdbcAllotments {
                                 0,
                                 0,
                                 0,
-0,
- Promise.NONE);
+                                0,
+                                Promise.NONE);
             };
         }
 
@@ -199,7 +199,7 @@ class JdbcAllotments {
                     null,
                     units.givenBack(),
                     units.writtenOff(),
- units.writtenOffElsewhere(),
+                    units.writtenOffElsewhere(),
                     units.taken(),
                     units.promised());
         }

@@ -1,6 +1,5 @@
 package com.winemall.product.stock.persistence;
 
-import java.util.ArrayList;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
@@ -21,6 +20,7 @@ import com.winemall.product.stock.Stocks.Holds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +48,11 @@ class JdbcStocks implements Stocks {
 
     @Override
     public StockBatch load(
-            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, boolean withAllClaims, Instant now) {
+            Set<ProductId> products,
+            Set<OrderId> orders,
+            Set<SaleId> sales,
+            boolean withAllClaims,
+            Instant now) {
         List<Stock> stocks = lockStocks(products, sales);
         List<Hold> expired = holds.endOverdue(stocks, now);
         List<Hold> claims = new ArrayList<>(holds.of(orders));
@@ -58,7 +62,8 @@ class JdbcStocks implements Stocks {
             stocks.forEach(stock -> concerned.addAll(allotments.openSales(stock.productId())));
         }
         var batch = batch(stocks, claims, expired, concerned, now);
-        var mayLack = stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
+        var mayLack =
+                stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
         if (!mayLack.isEmpty()) {
             batch.loadUnsent(holds.unsent(mayLack));
         }

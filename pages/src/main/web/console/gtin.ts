@@ -1,0 +1,24 @@
+import type { Wine } from "../common/api";
+
+/**
+ * The forms of a GTIN in a GS1 Digital Link, in the text under a GS1-128, and in what a scanner sends
+ * of such a code. product-service's `Barcode` reads the same ones for the till.
+ */
+const MARKED = [
+  /\/01\/(\d{8}|\d{12,14})(?:[/?#]|$)/,
+  /\(01\)(\d{14})/,
+  /(?:^(?:\]\w\d)?|\p{Cc})(?:00\d{18}|1[1-7]\d{6}){0,4}01(\d{14})/u,
+];
+
+function barcodeIn(scan: string) {
+  const code = scan.replace(/[\s-]/g, "");
+  return MARKED.map((form) => form.exec(code)?.[1]).find(Boolean) ?? code;
+}
+
+/** A scanner sends the same barcode with 12, 13 or 14 digits, which differ in their leading zeros. */
+export const hasCode = ({ sku, lwin, barcode }: Pick<Wine, "sku" | "lwin" | "barcode">, scan: string) =>
+  [sku, lwin].includes(scan) || barcode?.padStart(14, "0") === barcodeIn(scan).padStart(14, "0");
+
+/** From the right, the digits of a GTIN weigh 1 and 3 in turn, and their sum ends in 0. */
+export const hasCheckDigit = (digits: string) =>
+  digits.split("").reduce((sum, digit, at) => sum + Number(digit) * ((digits.length - at) % 2 ? 1 : 3), 0) % 10 === 0;
