@@ -1931,6 +1931,7 @@ export interface components {
             quantity?: number;
         };
         KeptWine: {
+            fields: string[];
             id: string;
             reason: "ORDERED" | "IN_SALE" | "EDITED" | "STOCK_CHANGED" | "REORDERED" | "SKU_TAKEN";
             title: string;

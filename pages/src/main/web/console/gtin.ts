@@ -16,9 +16,15 @@ function barcodeIn(scan: string) {
 }
 
 /** A scanner sends the same barcode with 12, 13 or 14 digits, which differ in their leading zeros. */
-export const hasCode = ({ sku, lwin, barcode }: Pick<Wine, "sku" | "lwin" | "barcode">, scan: string) =>
-  [sku, lwin].includes(scan) || barcode?.padStart(14, "0") === barcodeIn(scan).padStart(14, "0");
+export const hasCode = (
+  { sku, lwin, barcode }: Pick<Wine, "sku" | "lwin" | "barcode">,
+  scan: string,
+) => [sku, lwin].includes(scan) || barcode?.padStart(14, "0") === barcodeIn(scan).padStart(14, "0");
 
 /** From the right, the digits of a GTIN weigh 1 and 3 in turn, and their sum ends in 0. */
 export const hasCheckDigit = (digits: string) =>
-  digits.split("").reduce((sum, digit, at) => sum + Number(digit) * ((digits.length - at) % 2 ? 1 : 3), 0) % 10 === 0;
+  digits
+    .split("")
+    .reduce((sum, digit, at) => sum + Number(digit) * ((digits.length - at) % 2 ? 1 : 3), 0) %
+    10 ===
+  0;

@@ -150,7 +150,9 @@ function KeptWines({ of: { id, endedAt } }: { of: Job }) {
               <td>
                 {words.keptBecause[wine.reason]}{" "}
                 {wine.fields.length > 0 &&
-                  words.keptFields({ fields: wine.fields.map((it) => IMPORT_LABELS[it] ?? it).join(", ") })}
+                  words.keptFields({
+                    fields: wine.fields.map((it) => IMPORT_LABELS[it] ?? it).join(", "),
+                  })}
               </td>
             </tr>
           ))}

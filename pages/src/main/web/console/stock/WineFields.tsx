@@ -199,7 +199,8 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             pattern="\d{8}|\d{12,14}"
             defaultValue={wine?.barcode ?? ""}
             onInput={({ currentTarget: field }) => {
-              const isAccepted = hasCheckDigit(field.value) || (!isNew && field.value === wine?.barcode);
+              const isAccepted =
+                hasCheckDigit(field.value) || (!isNew && field.value === wine?.barcode);
               field.setCustomValidity(isAccepted ? "" : text.wrongCheckDigit);
             }}
           />

@@ -19,7 +19,7 @@ class CountingIT extends Journey {
     void a_correct_count_right_after_a_hand_over_cancels_no_order() {
         var wine = merchant.addWine(2);
         var paid = shop.newShopper().buy(wine, 1);
-        var unpaid = shop.newShopper().reserve(wine);
+        var unpaid = shop.newShopper().order(wine, 1).awaitStatus("NOTPAYED");
 
         handOver(paid);
 
