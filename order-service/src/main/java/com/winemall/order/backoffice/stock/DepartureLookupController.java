@@ -76,14 +76,19 @@ class DepartureLookupController implements DepartureLookupApi {
     private List<Departure> ofSales(DepartureLookup wanted) {
         return jdbc.sql(
                         """
-                        select id, product_id, written_off as units, false as handed_over
+                        select id, product_id, written_off
                         from sale
                         where written_off_at between :since and :at and product_id = any(:wines::uuid[])
                         """)
                 .param("since", utc(wanted.at().minus(UNDER_WAY_MAX)))
                 .param("at", utc(wanted.at()))
                 .param("wines", texts(wanted.productIds(), UUID::toString))
-                .query(Departure.class)
+                .query((row, _) ->
+                        new Departure(
+                                row.getObject("id", UUID.class),
+                                row.getObject("product_id", UUID.class),
+                                row.getInt("written_off"),
+                                false))
                 .list();
     }
 }
