@@ -1,5 +1,8 @@
 package com.winemall.contracts;
 
+import java.text.Normalizer;
+import java.util.List;
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.UUID;
@@ -7,9 +10,22 @@ import java.util.UUID;
 /// Identifies an order and its saga.
 public record OrderId(@JsonValue UUID value) implements Id<OrderId> {
 
+    private static final Pattern NUMBER_AHEAD = Pattern.compile("(?=([0-9a-f]{8}))");
+
     /// What customers and staff call the order: its last eight characters, as in `7F50 D1A6`.
     public String number() {
         return toString().toUpperCase(Locale.ROOT).replaceFirst(".*(.{4})(.{4})", "$1 $2");
+    }
+
+    /// Returns each [number][#number] that a text may contain, in lower case and without its space.
+    /// Separators are ignored and any eight hexadecimal digits in a row count, because a bank
+    /// prints the number with a hyphen, or directly after a name: `LEE6D81-0917`.
+    public static List<String> numbersIn(String text) {
+        var plain =
+                Normalizer.normalize(text, Normalizer.Form.NFKC)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\p{N}]", "");
+        return NUMBER_AHEAD.matcher(plain).results().map(it -> it.group(1)).toList();
     }
 
     @Override

@@ -53,7 +53,8 @@ public interface OrderList {
 
     /// @param status null for all
     /// @param text the id of an order or its last eight characters, the id of a customer, a product
-    ///   or a sale, a coupon code, a tracking number, or a part of a wine's name; null for all
+    ///   or a sale, a coupon code, a tracking number, or a part of a wine's name; null for all. The
+    ///   numbers of orders and parcels may have any separators, and may stand inside a longer text.
     /// @param placed the days on which the orders were placed
     /// @param refunded see [Order#isRefunded]; null for all
     record Search(

@@ -64,23 +64,24 @@ class JdbcSagaQueries implements SagaQueries {
 
     private static final String HAS_NUMBER =
             """
-            (right(order_id::text, 8) = replace(:text, ' ', '')
+            (right(order_id::text, 8) = any(:numbers::text[])
              or lower(order_placed ->> 'couponCode') = :text)
             """;
 
     /// A coupon code must match as a whole. For wine names and notes, a substring is enough.
     private static final String HAS_TEXT =
             """
-            (lower(order_placed ->> 'couponCode') = :text
+            (%s
              or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].title.*')::text), :text)
                 > 0
              or strpos(lower(data -> 'cancellation' ->> 'note'), :text) > 0)
-            """;
+            """
+                    .formatted(HAS_NUMBER);
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     /// The end of an order's id, as customers see it.
-    private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4} ?[0-9a-f]{4}");
+    private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4}[ -]?[0-9a-f]{4}");
 
     private static final String SELECT =
             "select " + SagaJson.COLUMNS + ", created_at, updated_at from saga ";
@@ -163,7 +164,7 @@ class JdbcSagaQueries implements SagaQueries {
             where += " and order_id < :after";
         }
         return statement(SELECT + where + " order by order_id desc offset :offset limit :size", now)
-                .param("text", search.text())
+                .params(parameters(search))
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)
                 .param("size", size)
@@ -178,7 +179,7 @@ class JdbcSagaQueries implements SagaQueries {
 
     private long countNow(Search search, Instant now) {
         return statement("select count(*) from saga " + where(search), now)
-                .param("text", search.text())
+                .params(parameters(search))
                 .query(Long.class)
                 .single();
     }
@@ -251,6 +252,13 @@ class JdbcSagaQueries implements SagaQueries {
                     .append("coalesce(" + STUCK + ", false)");
         }
         return where.toString();
+    }
+
+    private static Map<String, Object> parameters(Search search) {
+        var text = search.text();
+        return text == null
+                ? Map.of()
+                : Map.of("text", text, "numbers", OrderId.numbersIn(text).toArray(String[]::new));
     }
 
     private static String matches(String text) {

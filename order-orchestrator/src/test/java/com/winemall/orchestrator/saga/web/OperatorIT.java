@@ -146,6 +146,8 @@ class OperatorIT {
         var number = silent.orderId().toString().substring(28).toUpperCase(Locale.ROOT);
         assertThat(found("q=" + number.substring(0, 4) + " " + number.substring(4)))
                 .containsExactly(id(silent));
+        assertThat(found("q=LEE" + number.substring(0, 4) + "-" + number.substring(4) + " paid"))
+                .containsExactly(id(silent));
         assertThat(found("q=unknown")).isEmpty();
         assertThat(found("state=ORDER_COMPLETED&q=" + customer)).containsExactly(id(accepted));
         assertThat(found("reason=STOCK_OUT&q=" + customer)).containsExactly(id(ended));

@@ -3,6 +3,7 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.jdbc.Rows.utc;
 
+import java.text.Normalizer;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.OrderList;
@@ -32,26 +33,31 @@ class JdbcOrderList implements OrderList {
              or lines @> ('[{"productId":"' || :text::text || '"}]')::jsonb)
             """;
 
+    /// A tracking number is found inside a longer text, such as the carrier's link, unless it is so
+    /// short that it could stand there by chance.
     private static final String HAS_NUMBER =
             """
-            (right(id::text, 8) = replace(:text, ' ', '')
+            (right(id::text, 8) = any(:numbers::text[])
              or lower(coupon_code) = :text
-             or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
-                @> to_jsonb(:text::text))
+             or parcels is not null
+                and exists (select
+                            from (select lower(parcel ->> 'trackingNumber') as printed
+                                  from jsonb_array_elements(parcels) as parcel) as sent,
+                                 translate(printed, ' -./', '') as plain
+                            where printed = :text or plain = :plain
+                               or length(plain) >= 9 and strpos(:plain, plain) > 0))
             """;
 
     private static final String HAS_TEXT =
             """
-            (lower(coupon_code) = :text
-             or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
-                @> to_jsonb(:text::text)
-             or strpos(lower(jsonb_path_query_array(lines, '$[*].title.*')::text), :text) > 0)
-            """;
+            (%s or strpos(lower(jsonb_path_query_array(lines, '$[*].title.*')::text), :text) > 0)
+            """
+                    .formatted(HAS_NUMBER);
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     /// The end of an order's id, as customers see it.
-    private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4} ?[0-9a-f]{4}");
+    private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4}[ -]?[0-9a-f]{4}");
 
     private final JdbcClient jdbc;
 
@@ -237,9 +243,17 @@ class JdbcOrderList implements OrderList {
                         .formatted(filter, matches(search.text()));
     }
 
-    private static Map<String, @Nullable String> parameters(Search search) {
-        Map<String, @Nullable String> values = new HashMap<>();
-        values.put("text", search.text());
+    private static Map<String, @Nullable Object> parameters(Search search) {
+        Map<String, @Nullable Object> values = new HashMap<>();
+        var text = search.text();
+        if (text != null) {
+            values.put("text", text);
+            values.put("numbers", OrderId.numbersIn(text).toArray(String[]::new));
+            values.put(
+                    "plain",
+                    Normalizer.normalize(text, Normalizer.Form.NFKC)
+                            .replaceAll("[^\\p{L}\\p{N}]", ""));
+        }
         values.put("start", Objects.toString(search.placed().start(), null));
         values.put("end", Objects.toString(search.placed().end(), null));
         return values;
