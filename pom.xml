@@ -76,6 +76,7 @@
     <jsoup.version>1.23.1</jsoup.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <commons-validator.version>1.11.0</commons-validator.version>
+    <libphonenumber.version>9.0.43</libphonenumber.version>
     <zxing.version>3.5.4</zxing.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
 
@@ -402,6 +403,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.googlecode.libphonenumber</groupId>
+        <artifactId>libphonenumber</artifactId>
+        <version>${libphonenumber.version}</version>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>

@@ -7716,6 +7716,28 @@ paths:
       summary: Save the cost and the countries of delivery
       tags:
       - Settings
+  /api/settings/delivery/previews:
+    post:
+      operationId: settingsPreviewZones
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ZoneDrafts"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ZonesPreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Check the places of delivery zones, and find the zone of a postal\
+        \ code"
+      tags:
+      - Settings
   /api/settings/languages:
     put:
       operationId: settingsSaveLanguages
@@ -16151,6 +16173,16 @@ components:
         storeId:
           type: string
           format: uuid
+    PlacePreview:
+      type: object
+      properties:
+        valid:
+          type: boolean
+        zone:
+          type: integer
+          format: int32
+      required:
+      - valid
     PoolAudit:
       type: object
       properties:
@@ -16202,6 +16234,32 @@ components:
       required:
       - series
       - totals
+    PostalCodeRange:
+      type: object
+      properties:
+        first:
+          type: string
+        last:
+          type: string
+      required:
+      - first
+      - last
+    PostalCodeReading:
+      type: object
+      properties:
+        level:
+          type: string
+          enum:
+          - PREFIX
+          - AREA
+          - DISTRICT
+          - SECTOR
+        range:
+          $ref: "#/components/schemas/PostalCodeRange"
+        typed:
+          type: string
+      required:
+      - typed
     PreviewView:
       type: object
       properties:
@@ -19005,6 +19063,19 @@ components:
       - id
       - paymentFailed
       - status
+    TriedPlace:
+      type: object
+      properties:
+        country:
+          type: string
+          maxLength: 2
+          minLength: 0
+        postalCode:
+          type: string
+          maxLength: 20
+          minLength: 0
+      required:
+      - country
     UnclaimedUnits:
       type: object
       properties:
@@ -19580,6 +19651,39 @@ components:
             $ref: "#/components/schemas/Withdrawal"
       required:
       - withdrawals
+    ZoneDraft:
+      type: object
+      properties:
+        countries:
+          type: array
+          items:
+            type: string
+          maxItems: 250
+          minItems: 0
+        postalCodes:
+          type: array
+          items:
+            type: string
+            maxLength: 200
+            minLength: 0
+          maxItems: 200
+          minItems: 0
+      required:
+      - countries
+      - postalCodes
+    ZoneDrafts:
+      type: object
+      properties:
+        place:
+          $ref: "#/components/schemas/TriedPlace"
+        zones:
+          type: array
+          items:
+            $ref: "#/components/schemas/ZoneDraft"
+          maxItems: 30
+          minItems: 0
+      required:
+      - zones
     ZoneForm:
       type: object
       properties:
@@ -19618,6 +19722,18 @@ components:
       - name
       - postalCodes
       - prices
+    ZonePreview:
+      type: object
+      properties:
+        conflictsWith:
+          type: integer
+          format: int32
+        postalCodes:
+          type: array
+          items:
+            $ref: "#/components/schemas/PostalCodeReading"
+      required:
+      - postalCodes
     ZonePriceForm:
       type: object
       properties:
@@ -19633,6 +19749,17 @@ components:
           minimum: 1
       required:
       - cost
+    ZonesPreview:
+      type: object
+      properties:
+        place:
+          $ref: "#/components/schemas/PlacePreview"
+        zones:
+          type: array
+          items:
+            $ref: "#/components/schemas/ZonePreview"
+      required:
+      - zones
   securitySchemes:
     token:
       scheme: bearer

@@ -5,6 +5,7 @@ import { delivery as text } from "../messages/later";
 import { countryName, placeIn } from "./address";
 import { AddressSearch } from "./AddressSearch";
 import type { Api, Fulfilment } from "./api";
+import { CheckedField } from "./CheckedField";
 import { Failure } from "./Failure";
 import { Field } from "./Field";
 import { language } from "./language";
@@ -139,7 +140,9 @@ function Fields({ known: { address, note }, rules, onInput, forPlace }: FieldsPr
         defaultValue={address?.recipient}
         required
       />
-      <Field
+      <CheckedField
+        path="address.phone"
+        advice={text.wrongPhone}
         label={text.phone}
         name="phone"
         type="tel"
@@ -175,8 +178,10 @@ function Fields({ known: { address, note }, rules, onInput, forPlace }: FieldsPr
       {!hasCode ? (
         <input type="hidden" name="postalCode" value="" />
       ) : (
-        <Field
+        <CheckedField
           key="postalCode"
+          path="address.postalCode"
+          advice={text.wrongPostalCode({ country: countryName(country) })}
           label={text.postalCode}
           name="postalCode"
           autocomplete="postal-code"

@@ -677,6 +677,9 @@ export interface paths {
     "/api/settings/delivery": {
         put: operations["settingsSaveDelivery"];
     };
+    "/api/settings/delivery/previews": {
+        post: operations["settingsPreviewZones"];
+    };
     "/api/settings/languages": {
         put: operations["settingsSaveLanguages"];
     };
@@ -2797,6 +2800,10 @@ export interface components {
         Place: {
             storeId?: string;
         };
+        PlacePreview: {
+            valid: boolean;
+            zone?: number;
+        };
         PoolAudit: {
             database: components["schemas"]["Side"];
             drift: number;
@@ -2815,6 +2822,15 @@ export interface components {
             totals: {
                 [key: string]: number;
             };
+        };
+        PostalCodeRange: {
+            first: string;
+            last: string;
+        };
+        PostalCodeReading: {
+            level?: "PREFIX" | "AREA" | "DISTRICT" | "SECTOR";
+            range?: components["schemas"]["PostalCodeRange"];
+            typed: string;
         };
         PreviewView: {
             action: "RETRY" | "CANCEL" | "PAUSE" | "RESUME";
@@ -3599,6 +3615,10 @@ export interface components {
             paymentFailed: boolean;
             status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
         };
+        TriedPlace: {
+            country: string;
+            postalCode?: string;
+        };
         UnclaimedUnits: {
             productId: string;
             units: number;
@@ -3763,6 +3783,14 @@ export interface components {
             until?: string;
             withdrawals: components["schemas"]["Withdrawal"][];
         };
+        ZoneDraft: {
+            countries: string[];
+            postalCodes: string[];
+        };
+        ZoneDrafts: {
+            place?: components["schemas"]["TriedPlace"];
+            zones: components["schemas"]["ZoneDraft"][];
+        };
         ZoneForm: {
             countries: string[];
             freeFrom?: number;
@@ -3770,9 +3798,17 @@ export interface components {
             postalCodes: string[];
             prices: components["schemas"]["ZonePriceForm"][];
         };
+        ZonePreview: {
+            conflictsWith?: number;
+            postalCodes: components["schemas"]["PostalCodeReading"][];
+        };
         ZonePriceForm: {
             cost: number;
             upTo?: number;
+        };
+        ZonesPreview: {
+            place?: components["schemas"]["PlacePreview"];
+            zones: components["schemas"]["ZonePreview"][];
         };
     };
     responses: {
@@ -8089,6 +8125,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsPreviewZones: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ZoneDrafts"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ZonesPreview"];
                 };
             };
             default: components["responses"]["Problem"];

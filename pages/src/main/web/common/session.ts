@@ -63,6 +63,9 @@ export const isRefusal = (error: unknown, code: string): error is Refused =>
 /** Whether the shop or the connection was down at the last request. */
 export const away = createStore(false);
 
+/** The fields that the API named when it last refused a request because of them. */
+export const refusedFields = createStore<NonNullable<Problem["errors"]>>([]);
+
 /** When the access token expires. The tokens themselves are in cookies that scripts cannot read. */
 function expiry(): number | undefined {
   const match = /(?:^|; )session=(\d+)/.exec(document.cookie);
@@ -214,6 +217,7 @@ export function failureOf(problem: Problem, retryAfter?: number) {
     away.set(true);
     return new Away(retryAfter);
   }
+  if (problem.errors) refusedFields.set(problem.errors);
   return new Refused({ ...problem, ...(retryAfter && { retryAfter }) });
 }
 

@@ -1,11 +1,13 @@
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { freshKey } from "../../common/postOnce";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
 import { Check, Countries, EditButton, listOf } from "./controls";
 import type { Settings } from "./values";
+import { placesOf, TryPostalCode, useZonePreview, ZoneReading } from "./ZonePreview";
 
 const words = text.settings;
 const labels = words.fields.DELIVERY;
@@ -24,8 +26,7 @@ export function deliveryOf(fields: Fields, saved: Delivery) {
   const offered = "offered" in fields;
   const zones = listOf(fields["zones"]).map((zone) => ({
     name: fields[`${zone}.name`]!,
-    countries: listOf(fields[`${zone}.countries`]),
-    postalCodes: listOf(fields[`${zone}.postalCodes`]),
+    ...placesOf(fields, zone),
     prices: listOf(fields[`${zone}.prices`]).map((price) => ({
       upTo: Number(fields[`${price}.upTo`]) || undefined,
       cost: amountOf(fields[`${price}.cost`]!),
@@ -56,6 +57,8 @@ function useRows<T>(name: string, initial: T[]) {
 /** The fields for one flat price, or for zones with their prices by the number of bottles. */
 export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: string[] }) {
   const { rows, ids, add, remove } = useRows<Zone>("zones", delivery.zones);
+  const rule = useRef<HTMLParagraphElement>(null);
+  const preview = useZonePreview(rule);
   // The first zone takes over the flat price, so that adding it does not refuse any place yet.
   const addZone = () =>
     add(rows.length > 0 ? { prices: [{}] } : { ...delivery, prices: [{ cost: delivery.cost }] });
@@ -88,7 +91,9 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
           />
         </>
       )}
-      <p class="soft">{rows.length > 0 ? words.zones.rule : words.zones.offer}</p>
+      <p class="soft" ref={rule}>
+        {rows.length > 0 ? words.zones.rule : words.zones.offer}
+      </p>
       {ids}
       {rows.map(({ id, value: zone }, index) => (
         <fieldset key={id} class="stack store">
@@ -113,6 +118,7 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
             hint={words.zones.postalCodesHint}
             defaultValue={zone.postalCodes?.join(", ")}
           />
+          <ZoneReading zone={id} preview={preview} />
           <Prices name={`${id}.prices`} prices={zone.prices} />
           <MoneyField
             name={`${id}.freeFrom`}
@@ -130,6 +136,8 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
           <EditButton onClick={addZone}>{words.zones.add}</EditButton>
         </div>
       )}
+      {rows.length > 0 && <TryPostalCode all={all} preview={preview} />}
+      <Failure of={preview.problem} />
     </>
   );
 }

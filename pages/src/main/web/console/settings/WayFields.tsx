@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
+import { CheckedField } from "../../common/CheckedField";
 import { Field, type Fields } from "../../common/Field";
 import { useLoaded } from "../../common/useLoaded";
 import { useGroups } from "../customer/groups";
@@ -110,6 +111,13 @@ export function ShopWayFields({ of: { waysToPay, pickup } }: { of: Api["ShopSett
       range={[MINUTE, 14 * DAY]}
     />
   );
+  const account = (name: keyof Api["BankAccount"]) => ({
+    name,
+    label: words.account[name],
+    defaultValue: waysToPay.account?.[name],
+    maxLength: 100,
+    required: true,
+  });
   return (
     <>
       <WayChoice
@@ -120,17 +128,13 @@ export function ShopWayFields({ of: { waysToPay, pickup } }: { of: Api["ShopSett
       {has("AT_PICKUP") && !pickup.offered && <p class="notice warning">{words.needsPickup}</p>}
       {has("AT_PICKUP") && time("atPickupWithin")}
       {has("TRANSFER") && time("transferWithin")}
-      {has("TRANSFER") &&
-        (["bank", "number", "holder"] as const).map((name) => (
-          <Field
-            key={name}
-            name={name}
-            label={words.account[name]}
-            defaultValue={waysToPay.account?.[name]}
-            maxLength={100}
-            required
-          />
-        ))}
+      {has("TRANSFER") && (
+        <>
+          <Field {...account("bank")} />
+          <CheckedField {...account("number")} path="account.number" advice={words.wrongIban} />
+          <Field {...account("holder")} />
+        </>
+      )}
       {(has("AT_PICKUP") || has("TRANSFER")) && <p class="soft">{words.duties}</p>}
     </>
   );

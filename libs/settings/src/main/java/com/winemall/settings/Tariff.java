@@ -8,18 +8,20 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Where the shop delivers, and at which rate (ADR 83). A place belongs to the narrowest zone that
-/// contains it: postal codes come before countries, and those before a zone for all countries.
-/// Among equals, the first one counts.
-public record Tariff(List<DeliveryZone> zones) {
+/// Where the shop delivers, and at which rate (ADR 83).
+public final class Tariff {
 
     private static final List<String> ALL_COUNTRIES = List.of(Locale.getISOCountries());
-    private static final Comparator<DeliveryZone> NARROWEST_FIRST =
+    private static final Comparator<DeliveryZone> POSTAL_CODES_FIRST =
             Comparator.comparing((DeliveryZone it) -> it.postalCodes().isEmpty())
                     .thenComparing(it -> it.countries().isEmpty());
 
-    public Tariff {
-        zones = zones.stream().sorted(NARROWEST_FIRST).toList();
+    private final List<DeliveryZone> zones;
+    private final List<ZonePart> parts;
+
+    public Tariff(List<DeliveryZone> zones) {
+        this.zones = zones.stream().sorted(POSTAL_CODES_FIRST).toList();
+        this.parts = this.zones.stream().flatMap(ZonePart::allOf).toList();
     }
 
     /// Returns a tariff with one price for all places and any number of bottles.
@@ -36,15 +38,33 @@ public record Tariff(List<DeliveryZone> zones) {
                                 freeFrom)));
     }
 
-    /// Returns empty if the shop does not deliver there.
+    /// Returns the zone whose range of postal codes or whose list of countries is the narrowest
+    /// that contains the place, or empty if the shop does not deliver there. Version 1.0.0 has
+    /// saved zones [in conflict][#inConflictWith], of which the first one counts.
+    ///
+    /// @param country two letters (ISO 3166-1)
+    /// @param postalCode as it was typed; empty if there is none
+    public Optional<DeliveryZone> zoneAt(String country, String postalCode) {
+        var key = PostalCodeFormat.of(country).key(postalCode);
+        return parts.stream()
+                .filter(it -> it.contains(country, key))
+                .reduce((best, next) -> next.isNarrowerThan(best) ? next : best)
+                .map(ZonePart::zone);
+    }
+
+    /// Returns the rate of [#zoneAt].
     public Optional<DeliveryRate> rateAt(String country, String postalCode) {
-        if (!Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2).contains(country)) {
-            return Optional.empty();
-        }
-        return zones.stream()
-                .filter(it -> it.contains(country, postalCode))
+        return zoneAt(country, postalCode).map(DeliveryZone::rate);
+    }
+
+    /// Returns another zone that shares places with this one, where neither of them is narrower.
+    public Optional<DeliveryZone> inConflictWith(DeliveryZone zone) {
+        var own = ZonePart.allOf(zone).toList();
+        return parts.stream()
+                .filter(other -> !other.zone().equals(zone))
+                .filter(other -> own.stream().anyMatch(other::conflictsWith))
                 .findFirst()
-                .map(DeliveryZone::rate);
+                .map(ZonePart::zone);
     }
 
     /// Returns the rate that is assumed until a customer has given an address.

@@ -63,6 +63,74 @@ class TariffTest {
         assertThat(rate.costOf(new Bottles(bottles), subtotal)).isEqualTo(cost);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "KR, 63, 63000..63001, 63000, 63002",
+        "KR, 63000..63644, 631, 63122, 63200",
+        "FR, 9, 97..98, 97200, 95000",
+        "GB, PO, PO30..PO41, PO30 1AA, PO3 5AA",
+        "GB, PO, PO30..PO41, po411aa, po35aa",
+        "GB, PH, PH1, PH1 6AA, PH16 5AA",
+        "GB, PH1..PH20, PH1 5, PH15AA, PH15 2AA",
+        "GB, E..EC, EC1, EC1A 1BB, E1 6AN",
+        "GB, B..BT, B, B1 1AA, BT1 1AA",
+        "LV, '', 10, LV-1073, 2101"
+    })
+    void the_narrower_postal_codes_win_in_whichever_order_they_are_listed(
+            String country, String wider, String narrower, String inside, String outside) {
+        var wide = zone("Wide", country, wider);
+        var narrow = zone("Narrow", country, narrower);
+
+        for (var zones : List.of(List.of(wide, narrow), List.of(narrow, wide))) {
+            var tariff = new Tariff(zones);
+            assertThat(tariff.zoneAt(country, inside)).contains(narrow);
+            assertThat(tariff.zoneAt(country, outside)).contains(wide);
+            assertThat(tariff.inConflictWith(wide)).isEmpty();
+        }
+    }
+
+    @Test
+    void fewer_countries_are_narrower() {
+        var europe = zone("Europe", "DE FR IT", "");
+        var france = zone("France", "FR", "");
+        var tariff = new Tariff(List.of(WORLD, europe, france));
+
+        assertThat(tariff.zoneAt("FR", "75001")).contains(france);
+        assertThat(tariff.zoneAt("DE", "10115")).contains(europe);
+        assertThat(tariff.inConflictWith(europe)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KR, 63000..63500, KR, 63400..63644, 63450",
+        "KR, 63, KR, 63000..63999, 63450",
+        "KR, 40 63, KR, 63, 63450",
+        "KR, '', KR, '', 63450",
+        "KR JP, '', KR US, '', 63450",
+        "'', '', '', '', 63450"
+    })
+    void of_saved_zones_that_are_in_conflict_the_first_one_counts(
+            String countries,
+            String codes,
+            String otherCountries,
+            String otherCodes,
+            String shared) {
+        var one = zone("One", countries, codes);
+        var other = zone("Other", otherCountries, otherCodes);
+
+        assertThat(new Tariff(List.of(one, other)).inConflictWith(one)).contains(other);
+        assertThat(new Tariff(List.of(one, other)).zoneAt("KR", shared)).contains(one);
+        assertThat(new Tariff(List.of(other, one)).zoneAt("KR", shared)).contains(other);
+    }
+
+    @Test
+    void neighbours_and_the_same_codes_in_two_countries_are_not_in_conflict() {
+        var others =
+                List.of(zone("Next", "KR", "63645..63999"), zone("France", "FR", "63000..63644"));
+
+        assertThat(new Tariff(others).inConflictWith(ISLANDS)).isEmpty();
+    }
+
     @Test
     void a_place_without_a_zone_has_no_rate() {
         assertThat(new Tariff(List.of(KOREA)).rateAt("US", "10001")).isEmpty();
@@ -75,5 +143,14 @@ class TariffTest {
         assertThat(new Tariff(List.of(ISLANDS, WORLD, KOREA)).homeRate("KR"))
                 .isEqualTo(KOREA.rate());
         assertThat(new Tariff(List.of(ISLANDS)).homeRate("KR")).isEqualTo(ISLANDS.rate());
+    }
+
+    private static DeliveryZone zone(String name, String countries, String postalCodes) {
+        return new DeliveryZone(name, words(countries), words(postalCodes), KOREA.prices(), null);
+    }
+
+    /// The sector in `PH1 5` is not a word of its own.
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" (?=\\w\\w)"));
     }
 }

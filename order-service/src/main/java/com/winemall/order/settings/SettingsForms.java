@@ -275,6 +275,10 @@ final class SettingsForms {
                     String holder) {
 
         BankAccount account() {
+            if (AccountNumbers.isWrongIban(number)) {
+                throw ProblemException.invalid(
+                        "value.account.number", "must be a valid IBAN, with nothing after it");
+            }
             return new BankAccount(bank.strip(), number.strip(), holder.strip());
         }
     }

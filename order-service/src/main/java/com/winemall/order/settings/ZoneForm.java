@@ -1,5 +1,8 @@
 package com.winemall.order.settings;
 
+import com.winemall.settings.PostalCodeFormat;
+import com.winemall.settings.PostalCodeRange;
+import com.winemall.settings.Tariff;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.starter.web.ProblemException;
@@ -12,8 +15,6 @@ import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A [DeliveryZone] as the merchant enters it.
@@ -23,11 +24,6 @@ record ZoneForm(
         @NotNull @Size(max = 200) List<@NotNull @Size(max = 24) String> postalCodes,
         @NotNull @Size(min = 1, max = 12) List<@NotNull @Valid ZonePriceForm> prices,
         @Nullable @Min(0) @Max(SettingsForms.AMOUNT_MAX) Long freeFrom) {
-
-    /// The longest postal codes have ten characters without their separators. Nine are enough to
-    /// name a place, and a range that was written with a hyphen, such as `63000-63644`, is then
-    /// refused.
-    private static final int BEGINNING_MAX = 9;
 
     record ZonePriceForm(
             @Nullable @Min(1) @Max(10_000) Integer upTo,
@@ -45,7 +41,24 @@ record ZoneForm(
             }
             zones.add(zone);
         }
+        requireNoConflict(zones);
         return List.copyOf(zones);
+    }
+
+    private static void requireNoConflict(List<DeliveryZone> zones) {
+        var tariff = new Tariff(zones);
+        for (var zone : zones.reversed()) {
+            var other = tariff.inConflictWith(zone).orElse(null);
+            if (other != null) {
+                throw ProblemException.invalid(
+                        "value.zones[%d].%s"
+                                .formatted(
+                                        zones.indexOf(zone),
+                                        zone.postalCodes().isEmpty() ? "countries" : "postalCodes"),
+                        "must not overlap those of the zone %s unless one of them is narrower"
+                                .formatted(other.name()));
+            }
+        }
     }
 
     private DeliveryZone zone(String path) {
@@ -61,7 +74,7 @@ record ZoneForm(
                         .distinct()
                         .sorted()
                         .toList(),
-                postalCodes.stream().map(it -> plain(path + "postalCodes", it)).distinct().toList(),
+                postalCodes.stream().map(it -> entry(path + "postalCodes", it)).distinct().toList(),
                 prices.stream().map(it -> new DeliveryPrice(it.upTo(), it.cost())).toList(),
                 freeFrom);
     }
@@ -81,21 +94,14 @@ record ZoneForm(
         }
     }
 
-    private static String plain(String field, String entry) {
-        var ends =
-                Stream.of(entry.split(Pattern.quote(DeliveryZone.RANGE), -1))
-                        .map(DeliveryZone::plain)
-                        .toList();
-        var first = ends.getFirst();
-        var last = ends.getLast();
-        if (ends.size() > 2
-                || first.isEmpty()
-                || first.length() > BEGINNING_MAX
-                || first.length() != last.length()
-                || first.compareTo(last) > 0) {
-            throw ProblemException.invalid(
-                    field, "must be beginnings such as 63, or ranges such as 63000..63644");
-        }
-        return String.join(DeliveryZone.RANGE, ends);
+    private String entry(String field, String typed) {
+        return PostalCodeFormat.of(countries.getFirst())
+                .range(typed)
+                .map(PostalCodeRange::entry)
+                .orElseThrow(() ->
+                        ProblemException.invalid(
+                                field,
+                                "must be beginnings of the country's codes such as 63, or ranges such as 63000..63644, which %s is not"
+                                        .formatted(typed)));
     }
 }

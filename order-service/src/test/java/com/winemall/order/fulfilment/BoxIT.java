@@ -19,7 +19,7 @@ class BoxIT {
     private static final String TO_SEOUL =
             """
             ,"fulfilment":{"type":"DELIVERY","address":{
-                "recipient":"Kim","phone":"010","postalCode":"04524","line1":"1 Sejong-daero","country":"KR"}}
+                "recipient":"Kim","phone":"010-2345-6789","postalCode":"04524","line1":"1 Sejong-daero","country":"KR"}}
             """;
 
     @AutoClose private final Shop shop;

@@ -3,6 +3,8 @@ package com.winemall.order.fulfilment;
 import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -36,7 +38,7 @@ class PickupIT {
 
     private static final String OFFICE =
             """
-            {"address":{"recipient":"Kim","phone":"010","postalCode":"30128","line1":"정부2청사로 13"},
+            {"address":{"recipient":"Kim","phone":"010-2345-6789","postalCode":"30128","line1":"정부2청사로 13"},
              "note":"Ring twice"}\
             """;
     private static final String TO_HOME =
@@ -206,6 +208,40 @@ class PickupIT {
                 .doesNotContain("Colissimo");
         var file = staff.with("Accept", "text/csv").get("/api/orders?scope=all&q=" + second);
         assertThat(file.content()).contains(order.toString(), "Call first", "5812-0034; " + second);
+    }
+
+    @Test
+    void an_order_with_a_wrong_post_code_or_phone_number_is_refused() {
+        assertThat(place(TO_HOME.replace("04524", "x")).expect(400).invalidField())
+                .isEqualTo("fulfilment.address.postalCode");
+        assertThat(place(TO_HOME.replace("010-1234-5678", "none")).expect(400).invalidField())
+                .isEqualTo("fulfilment.address.phone");
+        assertThat(earlier(customer, "postalCode")).isEmpty();
+    }
+
+    @Test
+    void an_order_and_its_parcel_are_found_however_their_numbers_are_written() {
+        var order = paid(TO_HOME);
+        var body =
+                "{\"carrier\":\"Post\",\"trackingNumber\":\"7029-1999-0218\",\"moreTrackingNumbers\":[\"Q-71\"]}";
+        staff.post(order, "shipment", body).expect(200);
+
+        assertThat(
+                        List.of(
+                                order.number().replace(' ', '-'),
+                                "2026.12.31 입금 110,000 LEE" + order.number(),
+                                "702919990218",
+                                "7029 1999 0218",
+                                "https://post.example/track?no=702919990218",
+                                "q71"))
+                .allSatisfy(text -> assertThat(found(text)).contains(order.toString()));
+        assertThat(List.of("7029-1999-0219", "1999-0218", "q712"))
+                .allSatisfy(text -> assertThat(found(text)).doesNotContain(order.toString()));
+    }
+
+    private List<String> found(String text) {
+        var path = "/api/orders?scope=all&q=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
+        return staff.get(path).expect(200).values("id");
     }
 
     private List<String> earlier(Client of, String field) {

@@ -62,7 +62,7 @@ class PaymentSessionIT {
         var checkout =
                 """
                 {"fulfilment": {"type": "DELIVERY", "address": {
-                    "recipient": "%s", "phone": "010", "postalCode": "04524", "line1": "Seoul"}}}
+                    "recipient": "%s", "phone": "010-2345-6789", "postalCode": "04524", "line1": "Seoul"}}}
                 """;
 
         shop.customer.post(order, "payment-sessions", checkout.formatted("")).expect(400);

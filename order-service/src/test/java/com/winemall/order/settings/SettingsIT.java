@@ -48,7 +48,7 @@ class SettingsIT {
 
     private static final String TO_ADDRESS =
             """
-            {"type":"DELIVERY","address":{"recipient":"Kim","phone":"010","postalCode":"04524","line1":"Seoul"}}\
+            {"type":"DELIVERY","address":{"recipient":"Kim","phone":"010-2345-6789","postalCode":"04524","line1":"Seoul"}}\
             """;
 
     private static final String ZONES =
@@ -269,7 +269,9 @@ class SettingsIT {
     @ParameterizedTest
     @CsvSource({
         "Jeju, Mainland, name",
-        ".., -, postalCodes",
+        ".., /, postalCodes",
+        "63000 .. 63644, 0..9, postalCodes",
+        "'\"63000 .. 63644\"', '', countries",
         "63644, 62000, postalCodes",
         "9000, 5000, prices",
         ":12, :2, prices",
@@ -278,6 +280,46 @@ class SettingsIT {
     void a_faulty_zone_is_refused(String right, String wrong, String field) {
         assertThat(save("delivery", ZONES.replace(right, wrong)).invalidField())
                 .isEqualTo("value.zones[1]." + field);
+    }
+
+    @Test
+    void a_range_with_a_hyphen_is_saved_as_a_range() {
+        var saved = save("delivery", ZONES.replace("63000 .. 63644", "62-63")).expect(200);
+        var query = "{\"postalCode\":\"63122\",\"bottles\":1,\"subtotal\":1}";
+
+        assertThat(saved.text("/settings/delivery/zones/1/postalCodes/0")).isEqualTo("62..63");
+        assertThat(shop.customer.post("/api/addresses/quotes", query).number("cost"))
+                .isEqualTo(6_000);
+    }
+
+    @Test
+    void a_preview_says_how_zones_are_understood_and_saves_nothing() {
+        var before = copy.get();
+        var drafts =
+                """
+                {"place":{"country":"GB","postalCode":"po3 5aa"},"zones":[
+                 {"countries":["GB"],"postalCodes":["po30-po41"]},
+                 {"countries":["GB"],"postalCodes":["63"]},
+                 {"countries":["GB"],"postalCodes":[]},
+                 {"countries":["GB"],"postalCodes":["PO41..PO42"]}]}
+                """;
+
+        var preview = shop.admin.post("/api/settings/delivery/previews", drafts).expect(200);
+
+        assertThat(preview.body())
+                .isEqualTo(
+                        JsonMapper.shared()
+                                .readTree(
+                                        """
+                                        {"place":{"valid":true,"zone":2},"zones":[
+                                         {"conflictsWith":3,"postalCodes":[
+                                          {"typed":"po30-po41","range":{"first":"PO30","last":"PO41"},"level":"DISTRICT"}]},
+                                         {"postalCodes":[{"typed":"63"}]},
+                                         {"postalCodes":[]},
+                                         {"conflictsWith":0,"postalCodes":[
+                                          {"typed":"PO41..PO42","range":{"first":"PO41","last":"PO42"},"level":"DISTRICT"}]}]}
+                                        """));
+        assertThat(copy.get()).isEqualTo(before);
     }
 
     @Test
@@ -498,6 +540,7 @@ class SettingsIT {
                     times-to-pay | {"paymentWindow":"PT5S","reservationWindow":"PT24H"}                  | paymentWindow
                     languages    | {"offered":[]}                                                        | offered
                     languages    | {"offered":["fr","la"]}                                               | offered
+                    ways-to-pay  | {"offered":[{"way":"TRANSFER"}],"atPickupWithin":"P2D","transferWithin":"P2D","account":{"bank":"B","number":"DE89 3704 0044 0532 0130 01","holder":"C"}} | account.number
                     vat          | {"percent":-1}                                                        | percent
                     """)
     void an_unusable_value_is_named_and_changes_nothing(

@@ -57,7 +57,7 @@ class DeliveryPagesIT extends ShoppingTest {
     void at_home_the_address_is_searched_for_and_no_country_is_asked() {
         checkOutForDelivery();
         field("Name").fill("Kim");
-        field("Phone").fill("010");
+        field("Phone").fill("010-1234-5678");
         assertThat(field("Country")).hasCount(0);
 
         // The local mall's directory is never down, and finds no search too vague.
@@ -81,11 +81,31 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_refused_phone_number_and_post_code_are_marked_at_their_fields() {
+        checkOutForDelivery();
+        field("Name").fill("Kim");
+        field("Phone").fill("none");
+        field("Postal code").fill("x");
+        field("Street and town").fill("1 Home-ro");
+
+        button("Order for 250,000 won").click();
+
+        assertThat(field("Phone")).isFocused();
+        assertThat(field("Phone"))
+                .hasAccessibleDescription(Pattern.compile("check this phone number"));
+        assertThat(field("Postal code")).hasAccessibleDescription(Pattern.compile("South Korea"));
+        field("Phone").fill("010-1234-5678");
+        assertThat(field("Phone")).hasAttribute("aria-invalid", "false");
+        field("Postal code").fill("04 524");
+        assertThat(order()).contains("\"postalCode\":\"04524\"");
+    }
+
+    @Test
     void no_post_code_is_asked_where_there_is_none() {
         merchant.changeSettings("delivery", it -> it.putArray("countries").add("KR").add("HK"));
         checkOutForDelivery();
         field("Name").fill("Chan");
-        field("Phone").fill("852");
+        field("Phone").fill("2123 4567");
         field("Postal code").fill("04524");
         field("Street and town").fill("1 Queen's Road");
 

@@ -122,7 +122,7 @@ window.PortOne = {
 
         order.customer()
                 .login()
-                .put(order.path() + "/fulfilment", deliveryTo("Kim", "010", "1 Home-ro"))
+                .put(order.path() + "/fulfilment", deliveryTo("Kim", "010-1234-5678", "1 Home-ro"))
                 .expect(200);
         button("Pay 450,000 won").click();
 
@@ -297,7 +297,7 @@ window.PortOne = {
                     shop.advanceClock(Duration.ofMinutes(30));
                     return refundStatesOf(cancelled).contains("FAILED");
                 });
-        var delivery = Map.of("fulfilment", deliveryTo("Kim", "010", "1 Home-ro"));
+        var delivery = Map.of("fulfilment", deliveryTo("Kim", "010-1234-5678", "1 Home-ro"));
         var shipped = dispute(ship(unpaidOrder(customer, delivery).pay()));
         var unsent = dispute(unpaidOrder(customer, delivery).pay());
 

@@ -3,6 +3,7 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -117,6 +118,60 @@ class SettingsPagesIT extends ConsoleTest {
         assertThat(page.locator("tbody tr").first())
                 .containsText(
                         "World (all other countries; 40,000 won), Islands (South Korea, 63, 40200..40240; 6,000 won for up to 6 bottles; 9,000 won)");
+    }
+
+    @Test
+    void the_form_says_how_it_understands_postal_codes_and_finds_the_zone_of_one() {
+        restoreAfterTest("delivery");
+        openAsAdministrator("/console/settings/delivery");
+        var delivery = section("Delivery");
+        var jeju = addZone(delivery, "Jeju", "62-63, 40 41");
+        assertThat(jeju).containsText("This zone has the codes that begin with 62 to 63.");
+        assertThat(jeju).containsText("“40 41” is not understood");
+
+        var udo = addZone(delivery, "Udo", "63..64");
+        assertThat(udo).containsText("This zone overlaps “Jeju”");
+        jeju.getByLabel("Postal codes").fill("62-63");
+        button(delivery, "Save").click();
+        assertThat(delivery.getByRole(AriaRole.ALERT))
+                .containsText("Zone 2: Check its postal codes");
+
+        udo.getByLabel("Postal codes").fill("63365");
+        var tried = delivery.getByLabel("Try a postal code");
+        tried.fill("63365");
+        assertThat(delivery).containsText("gets the prices of “Udo”");
+        tried.fill("04524");
+        assertThat(delivery).containsText("This place is in no zone");
+        tried.fill("045");
+        assertThat(delivery).containsText("not a complete postal code");
+        save(delivery);
+        assertThat(jeju.getByLabel("Postal codes")).hasValue("62..63");
+    }
+
+    @Test
+    void a_wrong_iban_is_marked_at_its_field() {
+        openAsAdministrator("/console/settings/orders");
+        var ways = section("Ways of paying");
+        ways.getByLabel("transfer").first().check();
+        ways.locator("[name=bank]").fill("Vine Bank");
+        ways.getByLabel("IBAN").fill("DE89 3704 0044 0532 0130 01");
+        ways.getByLabel("Account holder").fill("Cave");
+
+        button(ways, "Save").click();
+
+        assertThat(ways.getByLabel("IBAN"))
+                .hasAccessibleDescription(Pattern.compile("IBAN is not valid"));
+        assertThat(settings().toString()).doesNotContain("DE89");
+    }
+
+    private Locator addZone(Locator delivery, String name, String postalCodes) {
+        var zone = delivery.locator("fieldset").nth(delivery.locator("fieldset").count());
+        button(delivery, "Add a zone").click();
+        zone.getByLabel("Name of the zone").fill(name);
+        zone.getByLabel("Countries").selectOption("KR");
+        zone.getByLabel("Postal codes").fill(postalCodes);
+        zone.getByLabel("Delivery cost").fill("6000");
+        return zone;
     }
 
     /// The shop has an order in these tests, so that its currency is fixed.

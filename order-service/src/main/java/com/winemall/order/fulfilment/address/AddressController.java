@@ -1,10 +1,12 @@
 package com.winemall.order.fulfilment.address;
 
+import com.winemall.settings.PostalCodeFormat;
+import java.util.Locale;
+import java.util.stream.Stream;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
 import com.winemall.order.orders.core.OrderSettings;
-import com.winemall.order.orders.core.PostalCodes;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -34,6 +36,10 @@ class AddressController {
             new Problem("ADDRESS_SEARCH_TOO_VAGUE", 422, "These words cannot be searched for");
     private static final Problem SEARCH_UNAVAILABLE =
             new Problem("ADDRESS_SEARCH_UNAVAILABLE", 503, "The address search is unavailable");
+    private static final List<String> WITHOUT_POSTAL_CODE =
+            Stream.of(Locale.getISOCountries())
+                    .filter(it -> !PostalCodeFormat.existsIn(it))
+                    .toList();
 
     private final EarlierAddresses earlier;
     private final Optional<AddressSearch> search;
@@ -69,7 +75,7 @@ class AddressController {
     AddressRules rules() {
         return new AddressRules(
                 settings.get().fulfilment().tariff().countries(),
-                PostalCodes.NONE,
+                WITHOUT_POSTAL_CODE,
                 search.map(AddressSearch::country).orElse(null));
     }
 

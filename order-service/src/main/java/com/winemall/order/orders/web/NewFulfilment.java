@@ -1,8 +1,11 @@
 package com.winemall.order.orders.web;
 
+import com.winemall.settings.PostalCodeFormat;
+import com.winemall.starter.web.InvalidField;
+import java.util.ArrayList;
+import java.util.List;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentSettings;
-import com.winemall.order.orders.core.PostalCodes;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -83,7 +86,8 @@ public record NewFulfilment(
         return ProblemException.invalid(field, "must be the id of a store in GET /api/stores");
     }
 
-    /// @param postalCode required in countries that have post codes
+    /// @param phone as it is dialled in the address's or the shop's country, or with `+`
+    /// @param postalCode required in countries that have post codes, and stored as they write it
     /// @param country the shop's if absent
     @Schema(name = "NewAddress")
     public record Address(
@@ -96,12 +100,30 @@ public record NewFulfilment(
             @Nullable @Pattern(regexp = "[A-Z]{2}", message = "must be two capital letters: KR")
                     String country) {
 
-        /// @throws ProblemException if the post code is missing
+        /// @throws ProblemException if the phone number or the post code is not valid
         public Fulfilment delivery(@Nullable String note, String home, String path) {
             var to = country == null ? home : country;
+            List<InvalidField> faults = new ArrayList<>();
+            if (!PhoneNumbers.isValidFrom(to, phone) && !PhoneNumbers.isValidFrom(home, phone)) {
+                faults.add(
+                        new InvalidField(
+                                path + "address.phone",
+                                "must be a phone number, with + and its country code if it is foreign"));
+            }
             var code = normal(postalCode == null ? "" : postalCode);
-            if (code.isEmpty() && PostalCodes.areNeededIn(to)) {
-                throw ProblemException.invalid(path + "address.postalCode", "must not be blank");
+            if (PostalCodeFormat.existsIn(to)) {
+                var format = PostalCodeFormat.of(to);
+                code = format.normalize(code).orElse("");
+                if (code.isEmpty()) {
+                    faults.add(
+                            new InvalidField(
+                                    path + "address.postalCode",
+                                    "must be a postal code of %s: %s"
+                                            .formatted(to, format.example())));
+                }
+            }
+            if (!faults.isEmpty()) {
+                throw ProblemException.invalid(faults);
             }
             var address =
                     new Fulfilment.Address(

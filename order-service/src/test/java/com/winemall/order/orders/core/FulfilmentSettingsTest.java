@@ -6,6 +6,7 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.PostalCodeFormat;
 import com.winemall.settings.Tariff;
 import java.time.Duration;
 import java.util.List;
@@ -67,8 +68,8 @@ class FulfilmentSettingsTest {
 
     @Test
     void an_address_needs_a_postal_code_only_in_a_country_that_has_them() {
-        assertThat(PostalCodes.areNeededIn("KR")).isTrue();
-        assertThat(PostalCodes.areNeededIn("ZW")).isFalse();
+        assertThat(PostalCodeFormat.existsIn("KR")).isTrue();
+        assertThat(PostalCodeFormat.existsIn("ZW")).isFalse();
     }
 
     private static FulfilmentSettings settings(boolean pickup, boolean delivery, Store... stores) {

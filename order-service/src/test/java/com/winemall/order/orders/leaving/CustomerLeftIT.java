@@ -167,7 +167,7 @@ class CustomerLeftIT {
                 """
                 {"lines":%s,
                  "fulfilment":{"type":"DELIVERY","address":{
-                   "recipient":"Kim","phone":"010","postalCode":"04524",
+                   "recipient":"Kim","phone":"010-2345-6789","postalCode":"04524",
                    "line1":"%s","country":"KR"}}}
                 """
                         .formatted(JsonMapper.shared().writeValueAsString(Shop.LINES), street);
@@ -199,7 +199,7 @@ class CustomerLeftIT {
                 """
                 ,"termsVersion":"template",
                 "fulfilment":{"type":"DELIVERY","note":"Ring","address":{
-                  "recipient":"Kim","phone":"010","postalCode":"04524",
+                  "recipient":"Kim","phone":"010-2345-6789","postalCode":"04524",
                   "line1":"1 Sejong-daero","country":"KR"}}
                 """;
         return shop.accept(shop.order(checkout).orderId());

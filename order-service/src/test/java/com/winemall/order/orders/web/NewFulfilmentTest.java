@@ -2,7 +2,12 @@ package com.winemall.order.orders.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
+import com.winemall.starter.web.InvalidField;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentSettings;
@@ -33,7 +38,9 @@ class NewFulfilmentTest {
                         Duration.ofDays(14),
                         List.of(),
                         Tariff.flat(0, null, List.of()));
-        var address = new NewFulfilment.Address("Kim", "010", "04524", "Seoul", null, null, "KR");
+        var address =
+                new NewFulfilment.Address(
+                        "Kim", "010-1234-5678", "04524", "Seoul", null, null, "KR");
 
         assertThatThrownBy(() ->
                         new NewFulfilment(Fulfilment.Type.DELIVERY, null, address, null)
@@ -48,14 +55,44 @@ class NewFulfilmentTest {
     @Test
     void the_country_is_the_shops_and_a_post_code_is_needed_where_there_are_any() {
         var address =
-                new NewFulfilment.Address("Chan", "852", null, "1 Queen's Road", null, null, null);
+                new NewFulfilment.Address(
+                        "Chan", "2123 4567", null, "1 Queen's Road", null, null, null);
 
         assertThat(address.delivery(" ", "HK", ""))
                 .isEqualTo(
                         Fulfilment.delivery(
                                 new Fulfilment.Address(
-                                        "Chan", "852", "", "1 Queen's Road", null, "HK")));
+                                        "Chan", "2123 4567", "", "1 Queen's Road", null, "HK")));
         assertThatThrownBy(() -> address.delivery(null, "KR", ""))
                 .isInstanceOf(ProblemException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KR, 02-312-3456",
+        "FR, 06 12 34 56 78",
+        "FR, 010-1234-5678",
+        "FR, +1 201-555-0123"
+    })
+    void a_phone_number_is_dialled_at_the_address_or_at_the_shop(String country, String phone) {
+        var address = new NewFulfilment.Address("Kim", phone, "63 122", "1", null, null, country);
+
+        assertThat(address.delivery(null, "KR", "").address())
+                .isEqualTo(new Fulfilment.Address("Kim", phone, "63122", "1", null, country));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, x", "010, 0452", "010-1234, 045244", "+999 1234 5678, SW1A 1AA"})
+    void a_wrong_phone_number_and_a_wrong_post_code_are_both_named(String phone, String code) {
+        var address = new NewFulfilment.Address("Kim", phone, code, "Seoul", null, null, null);
+
+        var refusal =
+                catchThrowableOfType(
+                        ProblemException.class, () -> address.delivery(null, "KR", ""));
+
+        assertThat(refusal.members().get("errors"))
+                .asInstanceOf(list(InvalidField.class))
+                .map(InvalidField::field)
+                .containsExactly("address.phone", "address.postalCode");
     }
 }

@@ -14,7 +14,7 @@ class AccessIT extends Journey {
 
     @Test
     void an_old_token_changes_no_bank_account_and_the_administrator_hears_of_a_real_change() {
-        var number = UUID.randomUUID().toString();
+        var number = "110-" + UUID.randomUUID().toString();
         var stolen = merchant.login().token();
         shop.advanceClock(Duration.ofMinutes(6));
         var settings = merchant.read("/api/settings").get("settings");

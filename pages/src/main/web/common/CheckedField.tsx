@@ -1,0 +1,36 @@
+import type { ComponentProps } from "preact";
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { Field } from "./Field";
+import { refusedFields } from "./session";
+
+type Props = ComponentProps<typeof Field> & {
+  /** The end of the field's path in a request, such as `address.phone`. */
+  path: string;
+  advice: string;
+};
+
+/**
+ * A field that only the API can check. Once a request is refused because of it, it takes the focus
+ * and shows the advice until it is edited.
+ */
+export function CheckedField({ path, advice, ...field }: Props) {
+  const refused = refusedFields.use();
+  const [outdated, setOutdated] = useState(refused);
+  const isWrong = refused !== outdated && refused.some((it) => it.field.endsWith(path));
+  const element = useRef<HTMLDivElement>(null);
+  const id = useId();
+  useEffect(() => {
+    if (isWrong && refused[0]!.field.endsWith(path))
+      element.current!.querySelector("input")!.focus();
+  }, [refused]);
+  return (
+    <div class="field" ref={element} onInput={() => setOutdated(refused)}>
+      <Field {...field} {...(isWrong && { isWrong, "aria-describedby": id })} />
+      {isWrong && (
+        <p class="error" id={id}>
+          {advice}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+import type { RefObject } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { Field, type Fields } from "../../common/Field";
+import { call, problemOf, type Problem } from "../../common/session";
+import { shop } from "../../common/shop";
+import { text } from "../text";
+import { Choice, countryOptions, listOf } from "./controls";
+
+const words = text.settings.zones;
+
+/** The milliseconds without a change after which the API is asked. */
+const TYPING_PAUSE = 300;
+
+/** `fields` are those of the form for which the API has answered. */
+type Preview = { fields: Fields; answer?: Api["ZonesPreview"]; problem?: Problem };
+
+export const placesOf = (fields: Fields, zone: string) => ({
+  countries: listOf(fields[`${zone}.countries`]),
+  postalCodes: listOf(fields[`${zone}.postalCodes`]),
+});
+
+/** Asks the API how it understands the zones in the element's form, again after each edit. */
+export function useZonePreview(element: RefObject<HTMLElement>) {
+  const [preview, setPreview] = useState<Preview>({ fields: {} });
+  useEffect(() => {
+    const form = element.current!.closest("form")!;
+    let timer: ReturnType<typeof setTimeout>;
+    const ask = async () => {
+      const asked = timer;
+      const fields = Object.fromEntries(new FormData(form)) as Fields;
+      const zones = listOf(fields["zones"]).map((zone) => placesOf(fields, zone));
+      const { triedCountry: country = "", triedCode: postalCode } = fields;
+      const body = { zones, ...(postalCode && { place: { country, postalCode } }) };
+      const outcome =
+        zones.length > 0 &&
+        (await call("POST", "/api/settings/delivery/previews", { body }).then(
+          (answer) => ({ answer }),
+          (error) => ({ problem: problemOf(error) }),
+        ));
+      if (asked === timer) setPreview({ fields, ...outcome });
+    };
+    const askSoon = () => {
+      clearTimeout(timer);
+      timer = setTimeout(ask, TYPING_PAUSE);
+    };
+    askSoon();
+    form.addEventListener("input", askSoon);
+    return () => {
+      clearTimeout(timer);
+      form.removeEventListener("input", askSoon);
+    };
+  }, []);
+  return preview;
+}
+
+function nameOf({ fields }: Preview, index: number) {
+  const id = listOf(fields["zones"])[index];
+  return fields[`${id}.name`] || words.zone({ number: index + 1 });
+}
+
+/** Says in words which postal codes a zone has, and why it cannot be saved. */
+export function ZoneReading({ zone, preview }: { zone: string; preview: Preview }) {
+  const read = preview.answer?.zones[listOf(preview.fields["zones"]).indexOf(zone)];
+  const codes = read?.postalCodes ?? [];
+  const hasOneCountry = placesOf(preview.fields, zone).countries.length === 1;
+  const understood = codes.flatMap(({ range, level }) =>
+    range && level
+      ? [(range.first === range.last ? words.one : words.range)({ ...range, level })]
+      : [],
+  );
+  const faults = [
+    ...(codes.length > 0 && !hasOneCountry
+      ? [words.needsOneCountry]
+      : codes.filter(({ range }) => !range).map(({ typed }) => words.notUnderstood({ typed }))),
+    ...(read?.conflictsWith === undefined
+      ? []
+      : [words.conflict({ other: nameOf(preview, read.conflictsWith) })]),
+  ];
+  return (
+    <div class="field" aria-live="polite">
+      {understood.length > 0 && (
+        <p class="hint">{words.understood({ places: understood.join("; ") })}</p>
+      )}
+      {faults.map((fault) => (
+        <p class="error">{fault}</p>
+      ))}
+    </div>
+  );
+}
+
+/** Shows which zone an order to a postal code would get. */
+export function TryPostalCode({ all, preview }: { all: string[]; preview: Preview }) {
+  const place = preview.answer?.place;
+  return (
+    <>
+      <div class="side-by-side">
+        <Field
+          name="triedCode"
+          label={words.tryCode}
+          maxLength={20}
+          // Enter would save the form.
+          onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
+        />
+        <Choice
+          name="triedCountry"
+          label={words.tryCountry}
+          options={countryOptions(all)}
+          chosen={shop.country}
+        />
+      </div>
+      <p aria-live="polite">
+        {place &&
+          (place.zone !== undefined
+            ? words.triedZone({ name: nameOf(preview, place.zone) })
+            : place.valid
+              ? words.triedNoZone
+              : words.triedInvalid)}
+      </p>
+    </>
+  );
+}
