@@ -118,7 +118,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(order())
                 .contains("\"country\":\"HK\"", "\"town\":\"Central\"")
                 .doesNotContain("04524");
-        assertThat(page.getByText("1 Queen's Road, Central, Hong Kong")).isVisible();
+        assertThat(page.getByText("1 Queen's Road, Central, Hong Kong").first()).isVisible();
     }
 
     @Test
