@@ -1098,6 +1098,10 @@ components:
           recordedAt:
             type: string
             format: date-time
+          movedTo:
+            allOf:
+              - $ref: "#/components/schemas/OrderId"
+            description: the new order that this lapsed one's money pays for; else absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1198,6 +1202,9 @@ components:
             format: date-time
           purchase:
             $ref: "#/components/schemas/Purchase"
+          again:
+            type: boolean
+            description: true if staff have withdrawn an earlier payment of the order; else absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1362,7 +1369,7 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "CUSTOMER_REQUEST, OPERATOR or OVERDUE"
+            description: "CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER"
           note:
             type: string
             description: comment of the customer or operator

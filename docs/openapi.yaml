@@ -4766,6 +4766,34 @@ paths:
       summary: Refund bottles or an amount
       tags:
       - Refund
+  /api/orders/{id}/reinstatement:
+    post:
+      operationId: reinstatementReinstate
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Reinstatement"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Fill a lapsed order whose money has come late
+      tags:
+      - Reinstatement
   /api/orders/{id}/replacements:
     get:
       operationId: replacementReplacements
@@ -5229,6 +5257,46 @@ paths:
       summary: Record that staff have paid a refund in another way
       tags:
       - OpenRefund
+  /api/payments/second-payments:
+    get:
+      operationId: secondPaymentList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSecondPayment"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the online charges of orders that were paid at pick-up or by transfer
+      tags:
+      - SecondPayment
   /api/payments/statement:
     get:
       operationId: statementStatement
@@ -11787,6 +11855,12 @@ components:
         received:
           type: integer
           format: int64
+        reinstatedAs:
+          type: string
+          format: uuid
+        reinstates:
+          type: string
+          format: uuid
         surplus:
           type: integer
           format: int64
@@ -13159,6 +13233,27 @@ components:
           minItems: 1
       required:
       - offered
+    LatePayment:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+          exclusiveMinimum: 0
+          maximum: 1000000000000
+        id:
+          type: string
+          format: uuid
+        means:
+          type: string
+          enum:
+          - CASH
+          - CARD
+          - TRANSFER
+      required:
+      - amount
+      - id
+      - means
     Leave:
       type: object
       properties:
@@ -15694,6 +15789,18 @@ components:
       required:
       - content
       - page
+    PageOfSecondPayment:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/SecondPayment"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfSettingsChange:
       type: object
       properties:
@@ -17249,6 +17356,11 @@ components:
       - currency
       - withdrawalDays
       - zone
+    Reinstatement:
+      type: object
+      properties:
+        payment:
+          $ref: "#/components/schemas/LatePayment"
     RelatedEntry:
       type: object
       properties:
@@ -17936,6 +18048,29 @@ components:
           format: date-time
       required:
       - at
+    SecondPayment:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        foundAt:
+          type: string
+          format: date-time
+        orderId:
+          type: string
+          format: uuid
+        state:
+          type: string
+          enum:
+          - REFUNDING
+          - REFUNDED
+          - FAILED
+      required:
+      - amount
+      - foundAt
+      - orderId
+      - state
     SettingsChange:
       type: object
       properties:

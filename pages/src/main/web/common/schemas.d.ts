@@ -437,6 +437,9 @@ export interface paths {
         get: operations["refundRefunds"];
         post: operations["refundRefund"];
     };
+    "/api/orders/{id}/reinstatement": {
+        post: operations["reinstatementReinstate"];
+    };
     "/api/orders/{id}/replacements": {
         get: operations["replacementReplacements"];
         post: operations["replacementPlace"];
@@ -478,6 +481,9 @@ export interface paths {
     };
     "/api/payments/refunds/{id}/settlement": {
         post: operations["openRefundSettle"];
+    };
+    "/api/payments/second-payments": {
+        get: operations["secondPaymentList"];
     };
     "/api/payments/statement": {
         get: operations["statementStatement"];
@@ -1546,6 +1552,8 @@ export interface components {
             inDoubt?: boolean;
             missing: number;
             received: number;
+            reinstatedAs?: string;
+            reinstates?: string;
             surplus: number;
             way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
@@ -1941,6 +1949,11 @@ export interface components {
         };
         LanguagesForm: {
             offered: ("ko" | "en" | "fr")[];
+        };
+        LatePayment: {
+            amount: number;
+            id: string;
+            means: "CASH" | "CARD" | "TRANSFER";
         };
         Leave: {
             password: string;
@@ -2649,6 +2662,10 @@ export interface components {
             content: components["schemas"]["SagaView"][];
             page: components["schemas"]["Page"];
         };
+        PageOfSecondPayment: {
+            content: components["schemas"]["SecondPayment"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfSettingsChange: {
             content: components["schemas"]["SettingsChange"][];
             page: components["schemas"]["Page"];
@@ -3087,6 +3104,9 @@ export interface components {
             withdrawalDays: number;
             zone: string;
         };
+        Reinstatement: {
+            payment?: components["schemas"]["LatePayment"];
+        };
         RelatedEntry: {
             customerId: string;
             email?: string;
@@ -3281,6 +3301,12 @@ export interface components {
             at: string;
         } & {
             [key: string]: number;
+        };
+        SecondPayment: {
+            amount: number;
+            foundAt: string;
+            orderId: string;
+            state: "REFUNDING" | "REFUNDED" | "FAILED";
         };
         SettingsChange: {
             after: {
@@ -6653,6 +6679,26 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    reinstatementReinstate: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Reinstatement"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     replacementReplacements: {
         parameters: {
             path: {
@@ -6923,6 +6969,23 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["Refund"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    secondPaymentList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfSecondPayment"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -7,13 +7,14 @@ import { Head, Table } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { onlyReads } from "../staff";
+import { OrderLink } from "./OrdersPage";
 
 const words = text.direct;
 
 /** The money that staff have recorded for an order. A withdrawn entry stays in the list. */
 export function MoneyEntries({ order, reload }: { order: Order; reload: () => Promise<void> }) {
   if (!order.directPayment?.entries) return null;
-  const { way, missing, surplus, entries } = order.directPayment;
+  const { way, missing, surplus, entries, reinstates, reinstatedAs } = order.directPayment;
   const withdraw = async (entryId: string) => {
     await call(
       "DELETE",
@@ -23,6 +24,16 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
   };
   return (
     <Section title={words.ways[way]}>
+      {reinstates && (
+        <p>
+          {words.reinstates} <OrderLink id={reinstates} />
+        </p>
+      )}
+      {reinstatedAs && (
+        <p>
+          {words.reinstatedAs} <OrderLink id={reinstatedAs} />
+        </p>
+      )}
       {missing > 0 && (
         <p>
           {words.missing}: <strong>{money(missing)}</strong>

@@ -13,7 +13,7 @@ import paths from "../paths.json";
 import { has } from "../staff";
 import { text } from "../text";
 import { CarrierField } from "./CarrierField";
-import { GiveMoneyBack, RecordMoney } from "./RecordMoney";
+import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
 import { RefundForm } from "./RefundForm";
 import { ReplacementForm } from "./Replacements";
 import { CustomerMessage, Reason } from "../Board";
@@ -193,6 +193,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         />
       )}
       <GiveMoneyBack order={order} onChange={reload} />
+      <Reinstate order={order} onChange={reload} />
       {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
         <WayForCaller order={order} reload={reload} />
       )}

@@ -78,9 +78,38 @@ export const PaymentsPage = () => (
         ...unlessReadOnly(column.record),
       ]}
     />
+    <SecondPayments />
     <Accounts />
   </Board>
 );
+
+const LOOKS = { REFUNDING: "", REFUNDED: "success", FAILED: "danger" };
+
+/** Online charges of orders that were paid in another way. Most shops never have one. */
+function SecondPayments() {
+  const words = text.direct.secondPayments;
+  const path = apiPath("/api/payments/second-payments", { size: 20 });
+  const loaded = useLoaded(path, () => 15_000);
+  if (!loaded.data?.content.length) return null;
+  return (
+    <Rows
+      title={words.title}
+      path={path}
+      loaded={loaded}
+      idOf={({ orderId }) => orderId}
+      columns={[
+        { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
+        { title: text.refund, cell: ({ amount }) => money(amount), isAmount: true },
+        {
+          title: text.state,
+          cell: ({ state }) => <span class={`badge ${LOOKS[state]}`}>{words[state]}</span>,
+        },
+        { title: text.at, cell: ({ foundAt }) => <Since at={foundAt} />, isAmount: true },
+      ]}
+      none={text.direct.none}
+    />
+  );
+}
 
 const useCount = (path: ListPath) =>
   useLoaded(may("payments") ? path : undefined, () => 15_000).data?.page.totalElements ?? 0;

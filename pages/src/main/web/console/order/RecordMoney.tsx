@@ -85,6 +85,50 @@ export function GiveMoneyBack({ order, onChange }: Props) {
   );
 }
 
+/** Whether the order has lapsed for want of its money, or was refused when it took such money over. */
+const canBeReinstated = ({ status, paymentDueAt, directPayment }: Order) =>
+  !!directPayment &&
+  !directPayment.reinstatedAs &&
+  (status === "TIMEOUT" || (!!directPayment.surplus && !paymentDueAt));
+
+/** Records money that has come too late, unless it is recorded, and fills the order with it. */
+export function Reinstate({ order, onChange }: Props) {
+  const [entryId] = useState(newId);
+  if (!canBeReinstated(order)) return null;
+  const { id, total } = order;
+  const { way, surplus } = order.directPayment!;
+  const missing = total - surplus;
+  const reinstate = async ({ amount, means }: Fields<"amount" | "means">) => {
+    const payment = { id: entryId, means: means as Means, amount: amountOf(amount ?? "") };
+    const successor = await call("POST", apiPath("/api/orders/{id}/reinstatement", { id }), {
+      body: missing > 0 ? { payment } : {},
+    });
+    await onChange(await get(apiPath("/api/orders/{id}", { id })));
+    return successor;
+  };
+  return (
+    <Action
+      title={words.reinstate}
+      button={words.reinstateNow}
+      action={reinstate}
+      done={(successor) =>
+        hasEnded(successor)
+          ? words.notReinstated({ order: shortId(successor.id) })
+          : `${words.reinstatedAs} ${shortId(successor.id)}. ${outcomeOf(successor)}`
+      }
+    >
+      <p>{words.reinstateDetail}</p>
+      {missing > 0 && (
+        <>
+          <p>{words.expected({ order: shortId(id), amount: money(missing) })}</p>
+          <MoneyField name="amount" label={words.amountReceived} min={missing} required />
+          <MeansChoice initial={way === "TRANSFER" ? way : undefined} />
+        </>
+      )}
+    </Action>
+  );
+}
+
 type EntryFields = Fields<"amount" | "means" | "acceptDifference">;
 
 function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: Props) {
@@ -127,5 +171,6 @@ function outcomeOf(changed: Order) {
   const order = shortId(changed.id);
   if (missing > 0) return words.nowMissing({ order, amount: money(missing) });
   if (surplus > 0) return words.nowSurplus({ order, amount: money(surplus) });
+  if (changed.status === "PENDING") return words.nowDeciding({ order });
   return hasEnded(changed) ? words.nowEnded({ order }) : words.nowPaid({ order });
 }

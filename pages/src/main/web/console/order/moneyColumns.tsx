@@ -5,7 +5,7 @@ import type { Column } from "../Rows";
 import { text } from "../text";
 import { OrderLink } from "./OrdersPage";
 import { OrderState } from "./OrderState";
-import { GiveMoneyBack, RecordMoney } from "./RecordMoney";
+import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
 
 const amountColumn = (name: "missing" | "surplus"): Column<Order> => ({
   title: text.direct[name],
@@ -27,10 +27,22 @@ export const column = {
   record: {
     title: text.action,
     cell: (order, update) =>
-      order.directPayment ? <RecordMoney order={order} onChange={update} /> : text.direct.notChosen,
+      order.directPayment ? (
+        <div class="row">
+          <RecordMoney order={order} onChange={update} />
+          <Reinstate order={order} onChange={update} />
+        </div>
+      ) : (
+        text.direct.notChosen
+      ),
   },
   giveBack: {
     title: text.action,
-    cell: (order, update) => <GiveMoneyBack order={order} onChange={update} />,
+    cell: (order, update) => (
+      <div class="row">
+        <GiveMoneyBack order={order} onChange={update} />
+        <Reinstate order={order} onChange={update} />
+      </div>
+    ),
   },
 } satisfies Record<string, Column<Order>>;

@@ -35,11 +35,20 @@ function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
   return <OrderDetails order={loaded.data} reload={loaded.reload} payment={payment} />;
 }
 
-/** Names money that the shop has to give back, or that is missing after a correction. */
+/** Names money that the shop has to give back, that a new order got, or that is missing after a correction. */
 function Balance({ order: { status, directPayment } }: Pick<OrderProps, "order">) {
-  const { surplus = 0, missing = 0 } = directPayment ?? {};
+  const { surplus = 0, missing = 0, reinstatedAs } = directPayment ?? {};
   const text = orderTexts.ways;
   if (surplus > 0) return <p class="notice">{text.surplus({ amount: money(surplus) })}</p>;
+  if (reinstatedAs) {
+    return (
+      <p class="notice">
+        <a href={`/orders/${reinstatedAs}`}>
+          {text.reinstated({ order: numberOf({ id: reinstatedAs }) })}
+        </a>
+      </p>
+    );
+  }
   if (missing === 0 || status === "NOTPAYED") return null;
   return <p class="notice warning">{text.missing({ amount: money(missing) })}</p>;
 }

@@ -101,7 +101,7 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
         : text.toPay.plain({ amount: money(due) });
     }
     case "PAYMENT DONE": {
-      if (hasRecordedMoney(all)) return alike.indexOf(entry) === 2 ? text.paidInFull : undefined;
+      if (hasRecordedMoney(all)) return amount === undefined ? undefined : text.paidInFull;
       const words = [text.approved, undefined, withAmount(text.paid)];
       return words[alike.indexOf(entry)];
     }

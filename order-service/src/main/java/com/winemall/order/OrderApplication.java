@@ -76,6 +76,7 @@ public class OrderApplication {
                                     "/api/payments/differences",
                                     "/api/payments/disputes",
                                     "/api/payments/refunds",
+                                    "/api/payments/second-payments",
                                     "/api/payments/statement",
                                     "/api/reports/**"))
                     .hasAnyRole("SUPPORT", "ACCOUNTING");
@@ -92,7 +93,10 @@ public class OrderApplication {
             requests.requestMatchers(
                             HttpMethod.POST, "/api/orders/*/refunds", "/api/orders/*/replacements")
                     .hasRole("SUPPORT");
-            requests.requestMatchers("/api/orders/*/deadline", "/api/orders/*/money-entries/**")
+            requests.requestMatchers(
+                            "/api/orders/*/deadline",
+                            "/api/orders/*/money-entries/**",
+                            "/api/orders/*/reinstatement")
                     .hasAnyRole("CELLAR", "SUPPORT");
             requests.requestMatchers(HttpMethod.PUT, "/api/customers/*/unpaid-limit")
                     .hasRole("ADMIN");

@@ -37,6 +37,8 @@ class TableOwnersTest {
                             "refund",
                             "dispute",
                             "returned_money",
+                            "withdrawn_payment",
+                            "second_payment",
                             "withdrawal",
                             "staff_action",
                             "former_customer",

@@ -58,6 +58,7 @@ class Routes {
                 "/api/orders/*/deadline",
                 "/api/orders/*/way-to-pay",
                 "/api/orders/*/money-entries/**",
+                "/api/orders/*/reinstatement",
                 "/api/orders/*/collection");
         add(ORDER_SERVICE, WEBHOOK, "/api/payments/notifications");
         add(ORDER_SERVICE, EXPORT, "/api/payments/statement", "/api/reports/**");

@@ -1070,6 +1070,25 @@ final class Samples {
                         0,
                         "Mina",
                         AT));
+        add(
+                Topics.ORDER_EVENTS,
+                "moved",
+                new OrderEvent.MoneyRecorded(
+                        ORDER,
+                        5,
+                        CUSTOMER,
+                        OrderEvent.MoneyRecorded.Kind.RECEIVED,
+                        900_000,
+                        0,
+                        0,
+                        "Mina",
+                        AT,
+                        ORDER));
+        var first = (OrderPaid) byGoldenFile.get("order.events/OrderPaid");
+        add(
+                Topics.ORDER_EVENTS,
+                "again",
+                new OrderPaid(ORDER, 5, CUSTOMER, 3, 939_000, AT, first.purchase(), true));
         add(Topics.ORDER_EVENTS, new PaymentChargedBack(ORDER, 10, 939_000, true, AT));
     }
 

@@ -150,13 +150,15 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     ///
     /// @param missing what the customer still has to pay, if anything
     /// @param surplus what the shop still has to give back, if anything
+    /// @param movedTo the new order that the money pays for, if it came too late for this one
     record MoneyRecorded(
             OrderId orderId,
             boolean givenBack,
             boolean corrected,
             Amount amount,
             @Nullable Amount missing,
-            @Nullable Amount surplus)
+            @Nullable Amount surplus,
+            @Nullable OrderId movedTo)
             implements OrderMail {
 
         public boolean isReceived() {

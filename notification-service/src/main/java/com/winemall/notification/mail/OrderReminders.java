@@ -70,6 +70,23 @@ public class OrderReminders implements KeepsRows {
                 .update();
     }
 
+    /// Undoes [#settle] for orders that lack money again, so that they can get a new reminder.
+    public void unsettle(Set<OrderId> orders) {
+        if (orders.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        with unsettled as (delete from settled_cause where cause = any(:orders::text[]))
+                        delete from mail
+                        where cause = any(:orders::text[]) and kind = 'DIRECT_PAYMENT_REMINDER'
+                          and status = 'WITHDRAWN'
+                          and not exists (select from mail_resend where mail_id = mail.id)
+                        """)
+                .param("orders", texts(orders, id -> id))
+                .update();
+    }
+
     /// Returns the SQL condition that a mail is obsolete because its cause is settled. The first
     /// part spares most kinds of mail the lookup.
     public static String isSettled(String mail, String sentCount) {

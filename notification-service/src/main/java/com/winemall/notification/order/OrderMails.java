@@ -189,6 +189,7 @@ final class OrderMails {
                         || event instanceof OrderEvent.WithdrawalEnded
                         || event instanceof OrderEvent.WayToPayChosen
                         || event instanceof OrderEvent.MoneyRecorded
+                        || (event instanceof OrderEvent.OrderPaid paid && paid.again() != null)
                         || event instanceof OrderEvent.OrderRefunded
                 ? event.orderId() + "/" + event.version()
                 : event.orderId().toString();
@@ -282,8 +283,12 @@ final class OrderMails {
                         money.kind() == OrderEvent.MoneyRecorded.Kind.WITHDRAWN,
                         new Amount(money.amount()),
                         money.missing() > 0 ? new Amount(money.missing()) : null,
-                        money.surplus() > 0 ? new Amount(money.surplus()) : null);
-        return mail.isReceived() && money.missing() == 0 && money.surplus() == 0
+                        money.surplus() > 0 ? new Amount(money.surplus()) : null,
+                        money.movedTo());
+        return mail.isReceived()
+                        && money.missing() == 0
+                        && money.surplus() == 0
+                        && money.movedTo() == null
                 ? null
                 : new ToCustomer(money.customerId(), mail);
     }

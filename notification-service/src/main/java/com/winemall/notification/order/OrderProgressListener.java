@@ -1,5 +1,8 @@
 package com.winemall.notification.order;
 
+import com.winemall.contracts.OrderId;
+import java.util.HashSet;
+import java.util.Set;
 import com.winemall.audit.order.RestatedEvent;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topics;
@@ -77,6 +80,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     @Override
     protected void handle(List<OrderEvent> events) {
         settle(events);
+        reminders.unsettle(owing(events));
         var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
         notReady.forEach(
                 it -> reminders.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
@@ -159,7 +163,24 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                         .collect(Collectors.toSet()));
     }
 
+    /// Returns the orders that lack money after the last event that says whether they do.
+    private static Set<OrderId> owing(List<OrderEvent> events) {
+        Set<OrderId> owing = new HashSet<>();
+        for (var event : events) {
+            if (event instanceof OrderEvent.MoneyRecorded money && money.missing() > 0) {
+                owing.add(event.orderId());
+            } else if (OrderMails.endsReminder(event)) {
+                owing.remove(event.orderId());
+            }
+        }
+        return owing;
+    }
+
     static Stream<String> settled(OrderEvent event) {
+        // The new order has its money, so its customer must not be asked to pay it.
+        if (event instanceof OrderEvent.MoneyRecorded money && money.movedTo() != null) {
+            return Stream.of(money.movedTo().toString());
+        }
         if (!OrderMails.endsReminder(event)) {
             return Stream.of();
         }

@@ -80,15 +80,20 @@ class DirectPaymentMailsTest {
         assertThat(
                         inEnglish(
                                 new OrderMail.MoneyRecorded(
-                                        ORDER, false, false, TOTAL, difference, null)))
+                                        ORDER, false, false, TOTAL, difference, null, null)))
                 .contains("We have received ₩90,000", "Still to pay: ₩5,000")
                 .doesNotContain("We owe");
         assertThat(
                         inEnglish(
                                 new OrderMail.MoneyRecorded(
-                                        ORDER, false, false, TOTAL, null, difference)))
+                                        ORDER, false, false, TOTAL, null, difference, null)))
                 .contains("We owe you: ₩5,000")
-                .doesNotContain("Still to pay");
+                .doesNotContain("Still to pay", "placed the order again");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.MoneyRecorded(
+                                        ORDER, false, false, TOTAL, null, null, ORDER)))
+                .contains("Its new number is " + ORDER.number());
     }
 
     @Test

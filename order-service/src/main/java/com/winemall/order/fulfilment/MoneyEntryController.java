@@ -1,5 +1,6 @@
 package com.winemall.order.fulfilment;
 
+import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.OrderList;
@@ -31,9 +32,6 @@ import org.springframework.web.bind.annotation.RestController;
 /// The money that staff receive at the counter or by transfer, and the surplus that they give back.
 @RestController
 class MoneyEntryController {
-
-    /// The limit keeps the sum of an order's entries exact, also in a browser.
-    private static final long AMOUNT_MAX = 1_000_000_000_000L;
 
     private final RecordMoneyHandler recording;
     private final OrderList orders;
@@ -69,7 +67,8 @@ class MoneyEntryController {
         return change(id, it -> it.record(entry, Boolean.TRUE.equals(body.acceptDifference())));
     }
 
-    /// An order that the entry has paid is on hold until its money is recorded.
+    /// An order that the entry has paid is NOTPAYED again. If it has left the shop, shares a box or
+    /// has a refund, it keeps its status, and is on hold until its money is recorded.
     @Operation(summary = "Withdraw an entry of money that was a mistake")
     @DeleteMapping("/api/orders/{id}/money-entries/{entryId}")
     OrderView withdraw(Caller caller, @PathVariable UUID id, @PathVariable UUID entryId) {
@@ -88,7 +87,7 @@ class MoneyEntryController {
             @NotNull UUID id,
             @NotNull Kind kind,
             @NotNull Means means,
-            @Positive @Max(AMOUNT_MAX) long amount,
+            @Positive @Max(MoneyEntry.AMOUNT_MAX) long amount,
             @Nullable Boolean acceptDifference)
             implements StrictBody {}
 }

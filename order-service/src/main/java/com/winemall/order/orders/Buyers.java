@@ -20,8 +20,8 @@ public interface Buyers {
     boolean wasBlockedSince(CustomerId customer, Instant time);
 
     /// Returns what customers have paid for orders since a time, less refunds and chargebacks, with
-    /// the highest amount first. Former customers are left out, and so are test payments once the
-    /// shop is live.
+    /// the highest amount first. Former customers are left out, and so are orders whose money had
+    /// been recorded by mistake, and test payments once the shop is live.
     List<Buyer> bySpending(Instant since, int max);
 
     /// Returns what those of the customers who have bought anything have paid in all, counted as in

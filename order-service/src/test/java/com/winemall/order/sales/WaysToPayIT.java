@@ -1,5 +1,6 @@
 package com.winemall.order.sales;
 
+import static org.awaitility.Awaitility.await;
 import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -108,7 +109,7 @@ class WaysToPayIT {
     void the_books_have_a_transfer_with_its_correction_and_its_refund() throws IOException {
         var order = awaitingTransfer();
         var slip = record(order, "RECEIVED", 7_900);
-        shop.admin.delete("/api/orders/" + order + "/money-entries/" + slip).expect(200);
+        withdraw(order, slip);
         pay(order, 80_000);
         record(order, "GIVEN_BACK", 1_000);
         var refund = shop.refund(shop.deliver(order), 5_000).text("id");
@@ -136,6 +137,74 @@ class WaysToPayIT {
                                 .content())
                 .containsPattern("TRANSFER\"?,\"?79000");
         assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_withdrawn_payment_is_a_correction_and_leaves_no_refund_after_a_cancellation()
+            throws IOException {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        assertThat(spent()).isEqualTo(Shop.TOTAL);
+
+        withdraw(order, slip);
+
+        assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
+        assertThat(spent()).isZero();
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+        shop.customer.post(order, "cancellation").expect(202);
+        assertThat(shop.get(order, "/refunds?all=true").content()).isEqualTo("[]");
+        assertThat(statementOf(order, "Payments and refunds", 1, 6))
+                .containsExactly("Payment|79,000", "Correction|-79,000");
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_mistake_that_is_found_after_the_cancellation_is_a_correction_too() throws IOException {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        shop.customer.post(order, "cancellation").expect(202);
+
+        withdraw(order, slip);
+
+        assertThat(shop.get(order, "/refunds?all=true").content()).isEqualTo("[]");
+        assertThat(statementOf(order, "Payments and refunds", 1, 6))
+                .containsExactly("Payment|79,000", "Correction|-79,000");
+    }
+
+    @Test
+    void delivered_wine_whose_entry_was_withdrawn_is_sold_again_when_its_money_comes()
+            throws IOException {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        shop.deliver(order);
+
+        withdraw(order, slip);
+        assertThat(spent()).isZero();
+        shop.refund(order, 5_000);
+        record(order, "RECEIVED", 74_000);
+
+        assertThat(spent()).isEqualTo(74_000);
+        assertThat(statementOf(order, "Payments and refunds", 1, 6))
+                .containsExactly("Payment|79,000", "Correction|-79,000", "Payment|74,000");
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_charge_of_the_providers_window_after_a_transfer_is_refunded_and_listed(
+            @Autowired RememberingProvider provider) {
+        var order = awaitingTransfer();
+        pay(order, Shop.TOTAL);
+        provider.chargeLate(order, Shop.TOTAL);
+
+        shop.webhook("good", order + " tok_ok").expect(204);
+
+        await().untilAsserted(() -> {
+            var listed = shop.admin.get("/api/payments/second-payments").expect(200);
+            assertThat(listed.values("orderId")).contains(order.toString());
+            assertThat(listed.values("state")).containsOnly("REFUNDED");
+        });
+        assertThat(provider.booksOf(order).returned()).isEqualTo(Shop.TOTAL);
+        assertThat(spent()).isEqualTo(Shop.TOTAL);
     }
 
     @Test
@@ -209,12 +278,24 @@ class WaysToPayIT {
         return order;
     }
 
-    private void pay(OrderId order, long amount) {
+    private void withdraw(OrderId order, UUID entry) {
+        shop.admin.delete("/api/orders/" + order + "/money-entries/" + entry).expect(200);
+    }
+
+    private long spent() {
+        return shop.admin
+                .get("/api/customers/" + shop.customer.id() + "/spending")
+                .expect(200)
+                .number("spent");
+    }
+
+    private UUID pay(OrderId order, long amount) {
         var recorded = inBackground(() -> record(order, "RECEIVED", amount));
         shop.saga.await(order, PaymentAuthorized.class);
         shop.saga.commitStock(order);
-        recorded.join();
+        var entry = recorded.join();
         shop.customer.awaitStatus(order, "PREPARING");
+        return entry;
     }
 
     private UUID record(OrderId order, String kind, long amount) {

@@ -185,7 +185,7 @@ class DirectPaymentPagesIT extends ShoppingTest {
     }
 
     @Test
-    void staff_are_warned_of_a_second_payment_and_a_withdrawn_entry_holds_the_order() {
+    void staff_are_warned_of_a_second_payment_and_a_withdrawn_entry_makes_the_order_unpaid() {
         var order = unpaid("TRANSFER");
         openAs("CELLAR", "/console" + pageOf(order));
         submit(enter("450000"));
@@ -195,8 +195,26 @@ class DirectPaymentPagesIT extends ShoppingTest {
         submit(Console.openAction(page, "Correct a mistake"));
 
         assertThat(page.getByText("Withdrawn by Customer 1")).isVisible();
-        assertThat(page.getByText("Not fully paid: do not send or hand over")).isVisible();
+        assertThat(order.status()).isEqualTo("NOTPAYED");
         assertThat(Console.mainAction(page)).hasText("Record a payment");
+    }
+
+    @Test
+    void staff_reinstate_a_lapsed_order_with_its_late_transfer_in_one_step() {
+        var order = unpaid("TRANSFER");
+        shop.advanceClockTo(order.paymentDueAt());
+        order.awaitStatus("TIMEOUT").customer().awaitMails("ORDER_TIMED_OUT");
+        openAs("CELLAR", "/console" + pageOf(order));
+
+        var form = Console.openAction(page, "Reinstate the order");
+        form.getByLabel("Amount received").fill("450000");
+        submit(form);
+
+        assertThat(page.getByText(Pattern.compile("moved to order .* is paid"))).isVisible();
+        logIn(order.customer().login());
+        open(order);
+        page.getByText("now pays for your new order").click();
+        assertThat(page.getByText("now pays for your new order")).isHidden();
     }
 
     @Test

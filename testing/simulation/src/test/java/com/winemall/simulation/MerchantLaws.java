@@ -61,6 +61,9 @@ final class MerchantLaws {
     private static final String BALLOT =
             "A ballot gives a customer no more than the last entry asked for and the merchant allows.";
 
+    private static final String CORRECTED =
+            "A mistake followed by its correction leaves the same stock, money and reports as no mistake.";
+
     /// Each split of a discount may move a won from one bottle to another.
     static final long ROUNDING = 20;
 
@@ -92,10 +95,11 @@ final class MerchantLaws {
             theMoneyFollowsTheGoods(notes);
             nothingIsRefundedInDoubt(notes);
             theCashAddsUp(notes);
+            theBooksHaveOnlyMoneyThatMoved(notes);
             anEarnedCouponStaysUsed(notes);
         }
         var inStore = shop.inStore();
-        var spare = inStore.minus(shop.keptBy(it -> it.status().isInShop()));
+        var spare = inStore.minus(shop.keptBy(SimulatedShop::hasCommittedStock));
         eachBottleIsRestockedOnce(spare);
         eachOrderHasItsBottles(inStore, spare);
         checkDeadlines();
@@ -474,8 +478,9 @@ final class MerchantLaws {
 
     private boolean isBooked(BoxOfGoods box) {
         return box.orders().stream()
-                .flatMap(it -> shop.orders.refundsOf(it.notes().id).stream())
-                .allMatch(it -> it.state().isPaid());
+                        .flatMap(it -> shop.orders.refundsOf(it.notes().id).stream())
+                        .allMatch(it -> it.state().isPaid())
+                && box.orders().stream().noneMatch(it -> order(it.notes()).isCorrected());
     }
 
     // 7. The shop's fault never makes the remaining bottles dearer.
@@ -636,8 +641,8 @@ final class MerchantLaws {
     // gone.
 
     private void eachOrderHasItsBottles(Bottles inStore, Bottles spare) {
-        var mayLeave = shop.keptBy(it -> it.status().isInShop() && it.hold() == null);
-        var unpaid = shop.keptBy(Order::awaitsPayment);
+        var mayLeave = shop.keptBy(it -> SimulatedShop.hasCommittedStock(it) && it.hold() == null);
+        var unpaid = shop.keptBy(SimulatedShop::hasHeldStock);
         for (var wine : Wine.values()) {
             require(
                     mayLeave.count(wine) <= inStore.count(wine),
@@ -773,6 +778,49 @@ final class MerchantLaws {
                 throw new BrokenLaw(OUTCOMES, "%s.", rejected.getMessage());
             }
         }
+    }
+
+    // 14. A mistake followed by its correction leaves the same stock, money and reports as no
+    // mistake.
+
+    /// Is called when staff have recorded money for an unpaid order, and have withdrawn the entry.
+    ///
+    /// @param before [MistakenTwins#standingOf] before the mistake
+    void mistakeWasCorrected(OrderNotes notes, List<?> before, MistakenTwins.Ending ending) {
+        var after = MistakenTwins.standingOf(shop, notes);
+        require(after.equals(before), CORRECTED, "The shop had %s, and has %s.", before, after);
+        var twins = new MistakenTwins(notes, Place.of(order(notes)), ending);
+        var with = twins.play(true);
+        var without = twins.play(false);
+        require(
+                with.equals(without),
+                CORRECTED,
+                "After the %s, the shop has %s, and %s without the mistake.",
+                ending,
+                with,
+                without);
+    }
+
+    /// This also holds for the orders that are not unpaid again after a correction.
+    private void theBooksHaveOnlyMoneyThatMoved(OrderNotes notes) {
+        var order = order(notes);
+        if (order.directPayment() == null || account(notes).captured > 0) {
+            return;
+        }
+        var report = shop.reportOf(notes);
+        long kept =
+                notes.bought == null || order.moneyMissing() > 0
+                        ? 0
+                        : notes.cash() - order.surplus();
+        require(
+                report.gross() == kept && report.returned() == notes.refundedByHand,
+                CORRECTED,
+                "The books have %,d after refunds of %,d for %s. It has paid %,d after refunds of %,d.",
+                report.gross(),
+                report.returned(),
+                notes,
+                kept,
+                notes.refundedByHand);
     }
 
     // What can be seen from outside.

@@ -4,6 +4,7 @@ import static com.winemall.simulation.Action.in;
 import static com.winemall.simulation.StaffActions.CODE;
 import static com.winemall.simulation.StaffActions.STAFF;
 
+import com.winemall.order.orders.core.ReinstatementRules;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.core.DirectPaymentRules.Choice;
 import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
@@ -60,6 +61,16 @@ final class MoneyActions {
                             DIRECT.and(order -> order.status().isEnded()),
                             turn -> receive(turn, turn.order().total())),
                     new Action("withdraw an entry", 4, DIRECT, MoneyActions::withdraw),
+                    new Action(
+                            "record money by mistake and correct it",
+                            10,
+                            OWING.and(in(OrderStatus.NOTPAYED)),
+                            MoneyActions::mistakeAndCorrect),
+                    new Action(
+                            "reinstate an order",
+                            10,
+                            DIRECT.and(in(OrderStatus.TIMEOUT).or(Order::wasRefused)),
+                            MoneyActions::reinstate),
                     new Action(
                             "give a surplus back",
                             4,
@@ -158,6 +169,62 @@ final class MoneyActions {
             turn.tell(
                     "Staff withdraw the entry of %,d for %s as a slip.",
                     entries.put(id, 0L), turn.notes());
+        }
+    }
+
+    /// The payment of an order in a box changes the others, and is not undone in this way.
+    private static void mistakeAndCorrect(Turn turn) {
+        var order = turn.order();
+        if (order.status() != OrderStatus.NOTPAYED || order.handover().boxId() != null) {
+            return;
+        }
+        var before = MistakenTwins.standingOf(turn.shop(), turn.notes());
+        var slip =
+                anEntry(
+                        turn,
+                        MoneyEntry.Kind.RECEIVED,
+                        order.moneyMissing() + turn.oneOf(List.of(0, 3_000)));
+        if (enter(turn, slip, it -> it.directPayment().record(slip, true))) {
+            turn.tell(
+                    "Staff record %,d for %s by mistake, and withdraw it.",
+                    slip.amount(), turn.notes());
+            turn.laws().check();
+            turn.change(it -> it.directPayment().withdraw(slip.id(), STAFF));
+            turn.notes().entries.put(slip.id(), 0L);
+            turn.laws()
+                    .mistakeWasCorrected(
+                            turn.notes(),
+                            before,
+                            turn.oneOf(List.of(MistakenTwins.Ending.values())));
+        }
+    }
+
+    /// As `ReinstatementController`. The money is now and then too little, or is recorded already.
+    private static void reinstate(Turn turn) {
+        var shop = turn.shop();
+        var lapsed = turn.notes();
+        if (shop.formerCustomers.contains(lapsed.customer)) {
+            return;
+        }
+        long amount =
+                turn.order().total()
+                        - turn.order().surplus()
+                        + turn.oneOf(List.of(0, 0, 0, -1, 3_000));
+        var late = amount > 0 ? anEntry(turn, MoneyEntry.Kind.RECEIVED, amount) : null;
+        var by = new Order.Staff(StaffActions.STAFF_ID, STAFF);
+        boolean isNew = turn.order().reinstatedAs() == null;
+        var outcome =
+                turn.change(it ->
+                        it.reinstatement().place(late, by, TIME_TO_PAY, shop.stock.unclaimed()));
+        if (outcome instanceof ReinstatementRules.Outcome.Placed(var placed) && isNew) {
+            var successor = shop.notesOf(placed.id());
+            successor.coupon = placed.checkout().couponCode() == null ? Coupon.NONE : lapsed.coupon;
+            successor.entries.putAll(lapsed.entries);
+            lapsed.entries.clear();
+            if (late != null) {
+                successor.entries.put(late.id(), amount);
+            }
+            turn.tell("Staff reinstate %s as %s, with %,d.", lapsed, successor, successor.cash());
         }
     }
 

@@ -88,6 +88,13 @@ final class OrderNotes {
             bought = new Goods(this, kept, takenOutByShop);
             paidFor = Place.of(order);
             paidAt = order.updatedAt();
+        } else if (bought != null && order.awaitsPayment()) {
+            // The payment was a mistake, so the cellar puts the bottles back.
+            bought = null;
+            paidFor = null;
+            paidAt = null;
+            box = null;
+            promisedUntil.remove(OrderStatus.READY);
         }
     }
 

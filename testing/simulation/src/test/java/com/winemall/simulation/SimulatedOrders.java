@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import com.winemall.order.orders.core.WithdrawnPayment;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -72,6 +73,7 @@ final class SimulatedOrders implements SimulatedService {
 
     private final Map<ProductId, ShortageChanged> shortages = new HashMap<>();
     private final List<ReturnedMoney> ledger = new ArrayList<>();
+    private final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
 
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
@@ -379,6 +381,7 @@ final class SimulatedOrders implements SimulatedService {
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
         ledger.addAll(batch.returnedMoney());
+        withdrawnPayments.addAll(batch.withdrawnPayments());
         batch.events().forEach(mailer);
         var following = Following.nothing();
         batch.events().forEach(event -> following.throughOutbox(orchestrator, event));
@@ -420,7 +423,9 @@ final class SimulatedOrders implements SimulatedService {
     /// Returns the amount of the order's payment at pick-up or by transfer, or 0 if it has none.
     long paidDirectly(OrderId id) {
         var payment = payments.get(id);
-        return payment != null && payment.isDirect() ? payment.amount() : 0;
+        return payment != null && payment.isDirect() && payment.capturedAt() != null
+                ? payment.amount()
+                : 0;
     }
 
     /// Returns the sum of the order's refunds that are in one of these states.
@@ -441,6 +446,10 @@ final class SimulatedOrders implements SimulatedService {
 
     List<ReturnedMoney> ledgerOf(OrderId id) {
         return ledger.stream().filter(it -> it.orderId().equals(id)).toList();
+    }
+
+    List<WithdrawnPayment> withdrawnPaymentsOf(OrderId id) {
+        return withdrawnPayments.stream().filter(it -> it.orderId().equals(id)).toList();
     }
 
     List<Withdrawal> withdrawalsOf(OrderId id) {

@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import java.util.stream.Stream;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -334,7 +335,7 @@ final class SimulatedShop {
     /// Returns the notes of the unpaid orders of a wine, the oldest first.
     List<OrderNotes> unpaidWith(Wine wine) {
         return notes.values().stream()
-                .filter(it -> orders.get(it.id).awaitsPayment() && it.kept.count(wine) > 0)
+                .filter(it -> hasHeldStock(orders.get(it.id)) && it.kept.count(wine) > 0)
                 .toList();
     }
 
@@ -364,6 +365,28 @@ final class SimulatedShop {
                 paid(of),
                 orders.reductionsOf(of.id),
                 orders.ledgerOf(of.id));
+    }
+
+    /// Returns what the report of sales has for an order, which need not be paid.
+    Report reportOf(OrderNotes of) {
+        var withdrawn =
+                orders.withdrawnPaymentsOf(of.id).stream()
+                        .flatMap(it ->
+                                SimulatedStatement.bookingsOf(orders.get(of.id), it).stream());
+        return Report.of(
+                Stream.concat(
+                                withdrawn,
+                                of.bought == null ? Stream.empty() : bookingsOf(of).stream())
+                        .toList());
+    }
+
+    /// Returns whether the order's bottles have left the stock, and are still in the store.
+    static boolean hasCommittedStock(Order order) {
+        return order.status().isInShop() || (order.isReopened() && order.awaitsPayment());
+    }
+
+    static boolean hasHeldStock(Order order) {
+        return order.awaitsPayment() && !order.isReopened();
     }
 
     /// Passes product-service's replies on to the order or the sale that has asked.

@@ -98,7 +98,7 @@ final class StaffActions {
                             Order::isInDoubt,
                             StaffActions::acknowledge),
                     new Action(
-                            "end an order in doubt", 1, Order::isInDoubt, StaffActions::endInDoubt),
+                            "end an order in doubt", 3, Order::isInDoubt, StaffActions::endInDoubt),
                     new Action(
                             "cancel bottles for the shop",
                             3,

@@ -114,6 +114,7 @@ public sealed interface OrderEvent extends Message {
     /// @param missing what the customer still has to pay afterwards
     /// @param surplus what staff have to give back afterwards
     /// @param by the name of the member of staff
+    /// @param movedTo the new order that this lapsed one's money pays for; else absent
     @WireName("MoneyRecorded")
     record MoneyRecorded(
             OrderId orderId,
@@ -124,8 +125,33 @@ public sealed interface OrderEvent extends Message {
             long missing,
             long surplus,
             String by,
-            Instant recordedAt)
+            Instant recordedAt,
+            @Nullable OrderId movedTo)
             implements OrderEvent {
+
+        /// Creates the event about money that stays with its order.
+        public MoneyRecorded(
+                OrderId orderId,
+                long version,
+                CustomerId customerId,
+                Kind kind,
+                long amount,
+                long missing,
+                long surplus,
+                String by,
+                Instant recordedAt) {
+            this(
+                    orderId,
+                    version,
+                    customerId,
+                    kind,
+                    amount,
+                    missing,
+                    surplus,
+                    by,
+                    recordedAt,
+                    null);
+        }
 
         /// What staff have done in the account of the order.
         public enum Kind {
@@ -145,6 +171,7 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param units sum over all lines, in which a case counts once
     /// @param total in minor units
+    /// @param again true if staff have withdrawn an earlier payment of the order; else absent
     @WireName("OrderPaid")
     record OrderPaid(
             OrderId orderId,
@@ -153,8 +180,21 @@ public sealed interface OrderEvent extends Message {
             int units,
             long total,
             Instant paidAt,
-            Purchase purchase)
+            Purchase purchase,
+            @Nullable Boolean again)
             implements OrderEvent {
+
+        /// Creates the event about the first payment of an order.
+        public OrderPaid(
+                OrderId orderId,
+                long version,
+                CustomerId customerId,
+                int units,
+                long total,
+                Instant paidAt,
+                Purchase purchase) {
+            this(orderId, version, customerId, units, total, paidAt, purchase, null);
+        }
 
         public Bottles bottles() {
             return Bottles.sum(purchase.lines(), PricedLine::bottles);
@@ -168,7 +208,8 @@ public sealed interface OrderEvent extends Message {
     /// The customer or an operator cancelled the order, or the payment could not be captured in
     /// time. Final: earlier and later messages about the order do not change it.
     ///
-    /// @param reason CUSTOMER_REQUEST, OPERATOR or OVERDUE
+    /// @param reason CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have
+    ///   withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER
     /// @param note comment of the customer or operator
     /// @param writtenOff refunded units that are not sold again; absent if there are none
     /// @param message what an operator wrote for the customer

@@ -338,7 +338,11 @@ final class Timeline {
             return;
         }
         var detail = texts.sentence("direct." + money.kind(), texts.money(money.amount()));
-        if (money.missing() > 0) {
+        if (money.movedTo() != null) {
+            detail += " " + texts.sentence("direct.moved", money.movedTo().number());
+        } else if (money.missing() > 0) {
+            // No refund follows a cancellation while the order lacks its money.
+            paid = 0;
             detail += " " + texts.sentence("direct.missing", texts.money(money.missing()));
         } else if (money.surplus() > 0) {
             detail += " " + texts.sentence("direct.surplus", texts.money(money.surplus()));
@@ -388,7 +392,7 @@ final class Timeline {
     private void cancelRequested(CancelReason reason) {
         var key =
                 switch (reason) {
-                    case CUSTOMER_REQUEST -> "reason.CUSTOMER_REQUEST";
+                    case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_COUNTER -> "reason." + reason;
                     // The order is overdue if it was not collected in time, or if order-service
                     // could not capture the payment.
                     case OVERDUE -> wasReady ? "pickup.missed" : "payment.expired";
@@ -396,10 +400,8 @@ final class Timeline {
                             STOCK_OUT,
                             COUPON_REJECTED,
                             PRODUCT_NOT_FOUND,
-                            PAYMENT_TIMEOUT,
                             INELIGIBLE,
                             STOCK_LOST,
-                            SOLD_AT_COUNTER,
                             WAIT_EXPIRED ->
                             "reason.OPERATOR";
                 };

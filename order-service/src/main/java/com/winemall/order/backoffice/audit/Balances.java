@@ -109,8 +109,12 @@ class Balances implements ComputedFacts {
             fact.put("orderId", paid.id().value());
             fact.put("booked", booked.get(paid.id()));
             fact.put("unbooked", paid.unbooked());
-            fact.put("owed", Objects.requireNonNull(owed.get(paid.id())).amount());
-            fact.put("since", Objects.requireNonNull(stored.get(paid.id())).updatedAt());
+            var order = Objects.requireNonNull(stored.get(paid.id()));
+            // The books have nothing for a corrected order until its money arrives.
+            fact.put(
+                    "owed",
+                    order.isCorrected() ? 0 : Objects.requireNonNull(owed.get(paid.id())).amount());
+            fact.put("since", order.updatedAt());
             facts.add(fact);
         }
         return facts;

@@ -31,13 +31,16 @@ class OrderAudit {
                 """);
     }
 
-    /// Provides the order statuses, which the audit of the whole shop compares with the sagas.
+    /// Provides the order statuses, which the audit of the whole shop compares with the sagas. A
+    /// reopened order that waits for its money is reported as PAYING, because both have committed
+    /// stock and no payment.
     @Bean
     AuditFacts orderStatuses() {
         return new AuditFacts(
                 "orders",
                 """
-                select id, status, reason, updated_at,
+                select id, reason, updated_at,
+                       case when is_reopened and status = 'NOTPAYED' then 'PAYING' else status end as status,
                        (select coalesce(sum((line ->> 'quantity')::integer), 0)
                         from jsonb_array_elements(lines) as line) as units,
                        coupon_code is not null and exists (
@@ -136,6 +139,7 @@ class OrderAudit {
                        || money_balance
                 from customer_order checked
                 left join payment on payment.order_id = checked.id and way <> 'PROVIDER'
+                                 and captured_at is not null
                 cross join lateral (
                     select coalesce(sum(case kind when 'RECEIVED' then amount else -amount end), 0)
                                as received
@@ -144,7 +148,7 @@ class OrderAudit {
                 cross join lateral (
                     select coalesce(sum(amount), 0) as set_off from refund
                     where order_id = checked.id and state = 'SET_OFF') as refunds
-                where direct_payment is not null and checked.status not in ('NOTPAYED', 'PAYING')
+                where direct_payment is not null and checked.status not in ('PENDING', 'NOTPAYED', 'PAYING')
                   and received + set_off - coalesce(payment.amount, 0) <> money_balance
                   and (:all or checked.id = any(:ids::uuid[]))
                 """);

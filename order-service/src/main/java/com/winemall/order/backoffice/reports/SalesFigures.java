@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The sums of one row of a report. Amounts are in minor units.
 ///
-/// @param orders that were paid
+/// @param orders that were paid, less those whose payment was corrected
 /// @param units bottles or cases that were paid, less those that were refunded
 /// @param bottles the same, with a case counted by its pack size
 /// @param discounts what coupons and refunds of an amount have taken off the price of those units
@@ -28,11 +28,11 @@ record SalesFigures(
 
     /// Returns the figures of some lines of one booking.
     static SalesFigures of(Booking.Kind kind, List<Booking.Line> lines) {
-        boolean isPayment = kind == Booking.Kind.PAYMENT;
+        boolean isPayment = kind.ordersPaid() != 0;
         long gross = lines.stream().mapToLong(Booking.Line::amount).sum();
         long vat = lines.stream().mapToLong(Booking.Line::vat).sum();
         return new SalesFigures(
-                isPayment ? 1 : 0,
+                kind.ordersPaid(),
                 lines.stream().mapToLong(Booking.Line::units).sum(),
                 lines.stream().mapToLong(Booking.Line::bottles).sum(),
                 lines.stream().mapToLong(Booking.Line::discount).sum(),

@@ -40,23 +40,29 @@ final class SalesTally {
         this.zone = zone;
     }
 
+    /// A row disappears if a correction has taken back all that it had.
+    private static <K> void add(Map<K, SalesFigures> rows, K key, SalesFigures figures) {
+        rows.merge(key, figures, SalesFigures::plus);
+        rows.remove(key, SalesFigures.ZERO);
+    }
+
     void add(Booking booking) {
         var lines = booking.lines();
         var figures = SalesFigures.of(booking.kind(), lines);
         total = total.plus(figures);
-        byCustomer.merge(booking.customerId(), figures, SalesFigures::plus);
-        byWay.merge(booking.way(), figures, SalesFigures::plus);
+        add(byCustomer, booking.customerId(), figures);
+        add(byWay, booking.way(), figures);
         byDay.merge(LocalDate.ofInstant(booking.at(), zone), figures, SalesFigures::plus);
         if (booking.saleId() == null) {
             outsideSales = outsideSales.plus(figures);
         } else {
-            bySale.merge(booking.saleId(), figures, SalesFigures::plus);
+            add(bySale, booking.saleId(), figures);
         }
         for (var line : lines) {
             var ofLine = SalesFigures.of(booking.kind(), List.of(line));
             switch (line.subject()) {
                 case Split.Wine wine -> {
-                    byWine.merge(wine.id(), ofLine, SalesFigures::plus);
+                    add(byWine, wine.id(), ofLine);
                     titles.put(wine.id(), wine.title());
                 }
                 case Split.NoWine other -> withoutWine.merge(other, ofLine, SalesFigures::plus);

@@ -40,16 +40,28 @@ public record Booking(
     public enum Kind {
         PAYMENT,
 
+        /// Takes back a payment whose money staff had recorded by mistake, less its refunds. No
+        /// money has moved. If the money arrives after all, that is a further payment.
+        CORRECTION,
+
         /// The provider has confirmed a refund. The amount is positive if the customer's bank sent
         /// the refund back.
         REFUND,
 
-        /// Staff paid the refund, or deducted it from money that was missing, so it is not in the
-        /// provider's ledger.
+        /// Staff paid the refund, so it is not in the provider's ledger.
         REFUND_BY_STAFF,
 
         /// A dispute was lost. It is listed on the day on which the shop learnt of the decision.
-        CHARGEBACK
+        CHARGEBACK;
+
+        /// Returns by how much a booking of this kind changes the number of paid orders.
+        public int ordersPaid() {
+            return switch (this) {
+                case PAYMENT -> 1;
+                case CORRECTION -> -1;
+                case REFUND, REFUND_BY_STAFF, CHARGEBACK -> 0;
+            };
+        }
     }
 
     /// @param vat may be a minor unit although the amount is 0, because the VAT of an order is

@@ -177,6 +177,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
     private String nameOf(Kind kind) {
         return switch (kind) {
             case PAYMENT -> file.words().of("cell.payment");
+            case CORRECTION -> file.words().of("cell.correction");
             case REFUND -> file.words().of("cell.refund");
             case REFUND_BY_STAFF -> file.words().of("cell.refundPaidByStaff");
             case CHARGEBACK -> file.words().of("cell.chargeback");

@@ -50,14 +50,19 @@ public class MoneyMovements {
                 select captured_at as at, 'PAYMENT' as kind, payment.order_id, %s as amount
                 from payment left join refund on refund.id = payment.order_id
                 union all
-                select at, kind, order_id, -amount from returned_money) as movement
+                select at, kind, order_id, -amount from returned_money
+                union all
+                select paid_at, 'PAYMENT', order_id, amount from withdrawn_payment
+                union all
+                select withdrawn_at, 'CORRECTION', order_id, -amount from withdrawn_payment) as movement
             join payment on payment.order_id = movement.order_id and test = :test
             """
                     .formatted(PAID);
 
     private static final String IN_DAYS = "at >= :start and at < :end";
 
-    /// One statement reads an order with its reductions, so that they fit together.
+    /// One statement reads an order with its reductions, so that they fit together. Each payment
+    /// that was withdrawn is a further row.
     private static final String PAID_ORDERS =
             """
             select customer_order.id, customer_id, sale_id, customer_order.status, lines,
@@ -70,13 +75,22 @@ public class MoneyMovements {
                     where order_id = customer_order.id
                       and (amount > 0 or retained > 0 or requested_at > captured_at)) as reductions,
                    (select jsonb_agg(jsonb_build_object('at', at, 'kind', kind, 'amount', amount)
-                                     order by at, amount)
+                                     order by at, kind <> 'CORRECTION', amount)
                     from returned_money
                     where order_id = customer_order.id and amount <> 0) as returned
             from customer_order
             join payment on payment.order_id = customer_order.id
             left join refund on refund.id = customer_order.id
             where customer_order.id = any(:ids::uuid[])
+            union all
+            select id, customer_id, sale_id, 'NOTPAYED', bill -> 'lines',
+                   (bill ->> 'subtotal')::bigint, (bill ->> 'discount')::bigint,
+                   (bill ->> 'deliveryCost')::bigint, 0, vat_percent, paid_at,
+                   amount, null, way, country, null,
+                   jsonb_build_array(jsonb_build_object('at', withdrawn_at, 'kind', 'CORRECTION',
+                                                        'amount', amount))
+            from withdrawn_payment join customer_order on id = order_id
+            where order_id = any(:ids::uuid[])
             """
                     .formatted(PAID);
 
@@ -201,9 +215,10 @@ public class MoneyMovements {
     public Sales sales(Days days) {
         return select(
                         """
-                        select count(*) filter (where kind = 'PAYMENT') as orders,
-                        coalesce(sum(movement.amount) filter (where kind = 'PAYMENT'), 0) as paid,
-                        coalesce(-sum(movement.amount) filter (where kind <> 'PAYMENT'), 0) as back
+                        select count(*) filter (where kind = 'PAYMENT')
+                               - count(*) filter (where kind = 'CORRECTION') as orders,
+                        coalesce(sum(movement.amount) filter (where kind in ('PAYMENT', 'CORRECTION')), 0) as paid,
+                        coalesce(-sum(movement.amount) filter (where kind not in ('PAYMENT', 'CORRECTION')), 0) as back
                         %s where %s and movement.amount <> 0
                         """
                                 .formatted(MOVEMENTS, IN_DAYS),
@@ -222,7 +237,7 @@ public class MoneyMovements {
 
     /// The sums of the statement, in minor units.
     ///
-    /// @param orders that were paid
+    /// @param orders that were paid, less those whose payment was corrected
     /// @param returned by refunds and chargebacks, also of earlier payments
     public record Sales(long orders, long paid, long returned) {}
 }

@@ -45,9 +45,15 @@ record PaidOrder(
                 new ArrayList<>(List.of(booking(paidAt, Kind.PAYMENT, Split.NONE, kept)));
         List<Split> due = new ArrayList<>(paidBill.refunds());
         List<Split> made = new ArrayList<>();
+        var corrected = Split.NONE;
         for (var money : returns) {
             Split split;
-            if (money.amount() > 0) {
+            if (money.kind() == Kind.CORRECTION) {
+                corrected = kept;
+                split = kept.withTotal(money.amount()).negated();
+            } else if (money.kind() == Kind.PAYMENT) {
+                split = paidAgain(corrected, -money.amount(), due);
+            } else if (money.amount() > 0) {
                 split = returned(money, kept, due);
                 made.addFirst(split);
                 split = split.negated();
@@ -75,6 +81,16 @@ record PaidOrder(
         return money.amount() >= kept.total()
                 ? kept.withTotal(money.amount())
                 : refund.orElseGet(() -> kept.inProportion(money.amount()));
+    }
+
+    /// Returns what a correction took back, without the refunds that were set off since. These are
+    /// the oldest ones that are due, and they are removed.
+    private static Split paidAgain(Split corrected, long amount, List<Split> due) {
+        var rest = corrected;
+        while (rest.total() > amount && !due.isEmpty()) {
+            rest = rest.minus(due.removeFirst());
+        }
+        return rest.withTotal(amount);
     }
 
     /// Removes and returns the first split with this total.

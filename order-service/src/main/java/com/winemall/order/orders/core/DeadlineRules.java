@@ -103,7 +103,9 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return new Outcome.OutOfRange(deadline(), latest);
         }
         moveTo(later);
-        return isReady ? new Outcome.Extended(order) : new Outcome.Unanswered(order);
+        return isReady || order.isReopened()
+                ? new Outcome.Extended(order)
+                : new Outcome.Unanswered(order);
     }
 
     /// Starts the time to collect an order, and returns its end.

@@ -48,6 +48,14 @@ public record DirectPayment(
         return new DirectPayment(way, choices, keptUntil, counter, amount, entries);
     }
 
+    DirectPayment askedUntil(Instant deadline) {
+        return new DirectPayment(way, choices, deadline, counter, used, entries);
+    }
+
+    DirectPayment withoutEntries() {
+        return new DirectPayment(way, choices, keptUntil, counter, used, List.of());
+    }
+
     /// Adds the entry, or replaces the one with its id.
     DirectPayment with(MoneyEntry entry) {
         Map<UUID, MoneyEntry> all = new LinkedHashMap<>();

@@ -93,7 +93,7 @@ public record DirectPaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Starts the time to pay, and returns its end.
-    private Instant startTimeToPay(Duration within) {
+    Instant startTimeToPay(Duration within) {
         var deadlines = new DeadlineRules(order, batch);
         // The present deadline may be the later one, and must not lose its closed days.
         deadlines.skipClosedDays();
@@ -176,9 +176,8 @@ public record DirectPaymentRules(Order order, OrderBatch batch) {
         return obstacle == null ? record(entry, false) : obstacle;
     }
 
-    /// Withdraws an entry that was a mistake. The saga cannot take a commit of stock back, so an
-    /// order that the entry has paid keeps its status, and is on hold until it gets its money or is
-    /// cancelled.
+    /// Withdraws an entry that was a mistake. [CorrectionRules] takes back a payment that then
+    /// lacks money.
     public Outcome withdraw(UUID id, String by) {
         var entry = order.directPayment() == null ? null : account().entry(id).orElse(null);
         if (entry == null) {
@@ -192,7 +191,23 @@ public record DirectPaymentRules(Order order, OrderBatch batch) {
 
     private void store(MoneyEntry entry, MoneyRecorded.Kind kind, String by) {
         change(account().with(entry));
-        new RefundRules(order, batch).setOff();
+        boolean isReopened = new CorrectionRules(order, batch).followMoney();
+        publishAndPay(kind, entry.amount(), by);
+        if (isReopened && order.status() == OrderStatus.NOTPAYED) {
+            announce();
+        }
+    }
+
+    /// Is called when the saga has accepted an order that has the money of a lapsed one.
+    void reinstated() {
+        var by = Objects.requireNonNull(order.checkout().placedBy()).name();
+        publishAndPay(MoneyRecorded.Kind.RECEIVED, account().received(), by);
+        if (order.status() == OrderStatus.NOTPAYED && !order.isCovered()) {
+            announce();
+        }
+    }
+
+    private void publishAndPay(MoneyRecorded.Kind kind, long amount, String by) {
         boolean pays = startPaymentIfCovered();
         order.revision().touch();
         batch.publish(
@@ -201,7 +216,7 @@ public record DirectPaymentRules(Order order, OrderBatch batch) {
                         order.version(),
                         order.customerId(),
                         kind,
-                        entry.amount(),
+                        amount,
                         order.moneyMissing(),
                         order.surplus(),
                         by,

@@ -70,6 +70,15 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
     private void askForHold(PaymentExtension extension, boolean despiteQueue) {
         batch.extensions.put(extension);
+        if (order.isReopened()) {
+            // Committed stock does not expire, so product-service has nothing to extend.
+            answered(
+                    new HoldExtended(
+                            extension.commandId(),
+                            order.id(),
+                            extension.paymentDueAt().plus(HOLD_MARGIN)));
+            return;
+        }
         var lines = order.lines().stream().map(LineItem::toOrderLine).toList();
         batch.commands.add(
                 new ExtendHold(

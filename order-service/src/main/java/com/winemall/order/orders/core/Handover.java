@@ -122,7 +122,7 @@ public final class Handover {
             return state.pickup;
         }
         var counter = state.directPayment == null ? null : state.directPayment.counter();
-        return counter == null || state.status.isEnded()
+        return counter == null || state.status.isEnded() || state.status.isUndecided()
                 ? null
                 : counter.in(Objects.requireNonNull(storeId()))
                         .until(Objects.requireNonNull(state.paymentDueAt));

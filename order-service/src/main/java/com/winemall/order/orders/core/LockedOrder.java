@@ -50,6 +50,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new ReplacementRules(order, batch);
     }
 
+    public ReinstatementRules reinstatement() {
+        return new ReinstatementRules(order, batch);
+    }
+
     public DeadlineRules deadlines() {
         return new DeadlineRules(order, batch);
     }
@@ -78,6 +82,13 @@ public record LockedOrder(Order order, OrderBatch batch) {
         switch (outcome) {
             case OrderAwaitingStock awaiting when isAwaited -> queued(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);
+            // The saga answers the next payment of a reopened order with the same outcome.
+            case OrderStockCommitted committed when order.isReopened() -> {
+                if (order.status() == OrderStatus.PAYING
+                        && committed.version() >= order.sagaVersion()) {
+                    stockCommitted(committed);
+                }
+            }
             case OrderStockCommitted committed when isNew -> stockCommitted(committed);
             case OrderCanceled canceled when isNew -> canceled(canceled);
             // A reduction does not change the saga's version.
@@ -111,6 +122,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             order.openForPayment(completed.paymentDueAt());
             if (order.total() == 0) {
                 payment().startFree();
+            } else if (order.reinstates() != null) {
+                directPayment().reinstated();
             }
         }
     }
@@ -170,6 +183,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
     public void handleDue() {
         switch (order.status()) {
             case NOTPAYED -> {
+                if (order.hasLostItsBottles()) {
+                    end(new Order.Cancellation(CancelReason.SOLD_AT_COUNTER, null));
+                    return;
+                }
                 if (order.directPayment() != null && directPayment().handleDue()) {
                     return;
                 }

@@ -19,6 +19,9 @@ public record MoneyEntry(
         @Nullable String withdrawnBy,
         @Nullable Instant withdrawnAt) {
 
+    /// The limit keeps the sum of an order's entries exact, also in a browser.
+    public static final long AMOUNT_MAX = 1_000_000_000_000L;
+
     /// Returns what the entry adds to the money that the shop has.
     long effect() {
         if (withdrawnAt != null) {

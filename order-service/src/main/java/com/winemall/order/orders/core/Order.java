@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
@@ -99,6 +100,44 @@ public final class Order {
                         times,
                         now);
         order.state.replaces = first.id();
+        return order;
+    }
+
+    /// Creates an order that has the wines, the prices, the terms and the money of a lapsed one.
+    ///
+    /// @param within the time to pay any rest
+    static Order reinstating(
+            Order lapsed,
+            OrderId id,
+            @Nullable CouponCode coupon,
+            Staff by,
+            Duration within,
+            OrderTimes times,
+            Instant now) {
+        var lines =
+                lapsed.linesLeft().stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
+                        .toList();
+        var terms =
+                new Placement.Terms(
+                        OrderOrigin.STAFF,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        within,
+                        lapsed.bottlesToKeep());
+        var agreed = lapsed.checkout();
+        var order =
+                pending(
+                        new Placement(
+                                id, lapsed.customerId(), terms, now, now.plus(times.waitMax())),
+                        lines,
+                        new Checkout(
+                                coupon, agreed.termsVersion(), agreed.confirmedAge(), null, by),
+                        times);
+        order.state.fulfilment = lapsed.fulfilment();
+        order.state.conditions = lapsed.conditions();
+        order.state.directPayment = Objects.requireNonNull(lapsed.directPayment()).askedUntil(now);
+        order.state.reinstates = lapsed.id();
         return order;
     }
 
@@ -217,6 +256,37 @@ public final class Order {
         move(OrderStatus.PREPARING, null);
     }
 
+    /// Undoes [#markPaid], and all that staff have done since to prepare the order.
+    void reopen() {
+        require(OrderStatus.PREPARING);
+        var next = revision.edit();
+        next.isReopened = true;
+        next.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? null : state.hold;
+        next.packedAt = null;
+        next.addressChangedAt = null;
+        move(OrderStatus.NOTPAYED, state.paymentDueAt);
+    }
+
+    /// Returns whether the order was paid once, and staff have withdrawn that payment. Its stock
+    /// stays committed whatever its status is, because the saga cannot take a commit back (ADR 98).
+    public boolean isReopened() {
+        return state.isReopened;
+    }
+
+    void setCorrected(boolean isCorrected) {
+        revision.edit(Change.INTERNAL).isCorrected = isCorrected;
+    }
+
+    /// Returns whether the books have taken the order's sale back until its missing money arrives.
+    /// That happens to an order which cannot be reopened.
+    public boolean isCorrected() {
+        return state.isCorrected;
+    }
+
+    void reinstateAs(OrderId successor) {
+        revision.edit().reinstatedAs = successor;
+    }
+
     /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
     /// has the extra time if that payment fails.
     void extend(Instant deadline) {
@@ -233,6 +303,7 @@ public final class Order {
 
     void setShort(boolean isShort) {
         revision.edit().isShort = isShort;
+        wakeIfDecided();
     }
 
     public boolean isShort() {
@@ -245,18 +316,18 @@ public final class Order {
 
     void setBill(Bill next) {
         revision.edit().bill = next;
-        wakeIfCovered();
+        wakeIfDecided();
     }
 
     void setDirectPayment(DirectPayment next) {
         revision.edit().directPayment = next;
-        wakeIfCovered();
+        wakeIfDecided();
     }
 
-    /// Lets the timer start the payment as soon as the recorded money is enough, whichever change
-    /// has made it so.
-    private void wakeIfCovered() {
-        if (isCovered()) {
+    /// Lets the timer start the payment as soon as the recorded money is enough, and end a reopened
+    /// order as soon as its bottles are gone, whichever change has made it so.
+    private void wakeIfDecided() {
+        if (isCovered() || hasLostItsBottles()) {
             setDueAt(revision.now());
         }
     }
@@ -312,7 +383,7 @@ public final class Order {
         var next = revision.edit();
         next.status = to;
         next.dueAt = due;
-        wakeIfCovered();
+        wakeIfDecided();
     }
 
     private void require(OrderStatus expected) {
@@ -541,6 +612,11 @@ public final class Order {
                 && amountToCover() == 0;
     }
 
+    /// Returns whether the till has sold the bottles of a reopened order.
+    boolean hasLostItsBottles() {
+        return state.isReopened && state.isShort && state.status == OrderStatus.NOTPAYED;
+    }
+
     long amountToCover() {
         return Math.max(0, total() - Objects.requireNonNull(state.directPayment).received());
     }
@@ -550,7 +626,9 @@ public final class Order {
     /// payment.
     public long moneyBalance() {
         var direct = state.directPayment;
-        return direct == null || (awaitsPayment() && direct.used() == 0)
+        return direct == null
+                        || state.status.isUndecided()
+                        || (awaitsPayment() && direct.used() == 0)
                 ? 0
                 : direct.received() - direct.used();
     }
@@ -618,6 +696,14 @@ public final class Order {
 
     public @Nullable OrderId replaces() {
         return state.replaces;
+    }
+
+    public @Nullable OrderId reinstates() {
+        return state.reinstates;
+    }
+
+    public @Nullable OrderId reinstatedAs() {
+        return state.reinstatedAs;
     }
 
     /// A member of staff, with the name at that time.

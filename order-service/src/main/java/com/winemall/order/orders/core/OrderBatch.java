@@ -40,6 +40,8 @@ public final class OrderBatch {
     final List<Refund> refundCalls = new ArrayList<>();
     final List<Order> paid = new ArrayList<>();
     final List<Order> undone = new ArrayList<>();
+    final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
+    final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
     private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
     private final List<Order> partlyReturned = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
@@ -81,8 +83,11 @@ public final class OrderBatch {
         shippingStop = sources.shippingStop;
     }
 
+    /// The order gets today's conditions, unless it reinstates one that had others.
     public void place(Order order) {
-        order.agree(settings.conditions(order.fulfilment()));
+        if (order.reinstates() == null) {
+            order.agree(settings.conditions(order.fulfilment()));
+        }
         add(order);
         placed.add(order);
         publish(OrderEvents.placed(order, settings));
@@ -187,6 +192,14 @@ public final class OrderBatch {
     /// Returns the entries that the caller adds to the ledger.
     public List<ReturnedMoney> returnedMoney() {
         return returnedMoney;
+    }
+
+    public List<WithdrawnPayment> withdrawnPayments() {
+        return withdrawnPayments;
+    }
+
+    public List<SecondPayment> secondPayments() {
+        return List.copyOf(secondPayments.values());
     }
 
     /// Returns the events that the caller adds to the outbox.

@@ -59,10 +59,11 @@ final class OrderEvents {
                 Objects.equals(line.itemId(), order.saleId()) ? null : line.itemId());
     }
 
-    /// Asks the saga to undo an order that has ended.
+    /// Asks the saga to undo an order that has ended. The saga of a reopened order has no deadline
+    /// any more, so it is asked to cancel.
     static OrderEvent ended(Order order, @Nullable String note) {
         var kept = order.cancellation();
-        return order.status() == OrderStatus.TIMEOUT
+        return order.status() == OrderStatus.TIMEOUT && !order.isReopened()
                 ? new PaymentTimedOut(
                         order.id(), order.version(), Objects.requireNonNull(order.paymentDueAt()))
                 : cancelRequested(
@@ -131,7 +132,8 @@ final class OrderEvents {
                 order.units(),
                 order.total(),
                 order.updatedAt(),
-                purchase);
+                purchase,
+                order.isReopened() ? Boolean.TRUE : null);
     }
 
     /// @param order may be newer than the reduction

@@ -99,6 +99,17 @@ public final class OrderState {
     /// The order whose bottles this one replaces at no charge.
     public @Nullable OrderId replaces;
 
+    /// See [Order#isReopened].
+    public boolean isReopened;
+
+    /// See [Order#isCorrected].
+    public boolean isCorrected;
+
+    /// The lapsed order whose late money this one got. See [ReinstatementRules].
+    public @Nullable OrderId reinstates;
+
+    public @Nullable OrderId reinstatedAs;
+
     public OrderState(
             Checkout checkout, Bill bill, OrderStatus status, long version, Instant updatedAt) {
         this.checkout = checkout;

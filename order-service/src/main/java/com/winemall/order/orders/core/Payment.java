@@ -62,7 +62,9 @@ public record Payment(
                 token,
                 Objects.requireNonNull(order.paymentDueAt()),
                 null,
-                way == WayToPay.PROVIDER || before != null ? now.plus(LEASE) : null,
+                way == WayToPay.PROVIDER || (before != null && !before.isDirect())
+                        ? now.plus(LEASE)
+                        : null,
                 0,
                 null,
                 now,
@@ -96,6 +98,11 @@ public record Payment(
     /// Returns whether staff have received the money, so that the provider knows nothing of it.
     public boolean isDirect() {
         return way != WayToPay.PROVIDER;
+    }
+
+    /// Returns whether staff had recorded this payment by mistake, so that no money has moved.
+    boolean isWithdrawn() {
+        return isDirect() && status == PaymentStatus.FAILED;
     }
 
     boolean isFree() {
@@ -132,6 +139,27 @@ public record Payment(
 
     Payment failed(String reason, Instant now) {
         return moved(PaymentStatus.FAILED, capturedAt, null, reason, reference, now);
+    }
+
+    /// Makes a failed attempt of a direct payment that was a mistake. If the provider has yet to
+    /// close an attempt before it, that one counts again, and is closed like any other.
+    Payment withdrawn(Instant now) {
+        return new Payment(
+                orderId,
+                amount,
+                PaymentStatus.FAILED,
+                attempt,
+                null,
+                authorizeUntil,
+                null,
+                null,
+                0,
+                "its money was recorded by mistake",
+                now,
+                0,
+                reference,
+                test,
+                dueAt == null ? way : WayToPay.PROVIDER);
     }
 
     Payment captured(Instant now) {
@@ -201,6 +229,11 @@ public record Payment(
     /// Records that the provider has not answered, and when it is asked again.
     Payment postponed(Instant due, String reason, Instant now) {
         return withNextCall(attempt, due, failures + 1, reason, now);
+    }
+
+    /// Leases a direct payment for the call that returns what the provider has for its order.
+    Payment closingEarlierAttempt(Instant now) {
+        return withNextCall(attempt, now.plus(LEASE), 0, null, now);
     }
 
     /// Records that the provider has closed the attempt that came before this direct payment.

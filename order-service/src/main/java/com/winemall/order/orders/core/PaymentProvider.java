@@ -176,6 +176,11 @@ public interface PaymentProvider {
     /// The money of an order that has ended was captured, and a refund has to return it.
     record RefundDue(long amount) implements Answer {}
 
+    /// The provider has charged an order that was paid at pick-up or by transfer.
+    ///
+    /// @param isLeft whether it cannot refund that money; otherwise it has accepted the refund
+    record PaidTwice(long amount, boolean isLeft) implements Answer {}
+
     record Refunded() implements RefundAnswer {}
 
     /// The provider has accepted the refund. It may still fail.

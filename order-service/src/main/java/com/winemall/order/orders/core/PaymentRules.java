@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.order.orders.core.PaymentProvider.PaidTwice;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
@@ -182,6 +183,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
                             payment.isDirect()
                                     ? payment.earlierAttemptClosed(now)
                                     : payment.released(now));
+            case PaidTwice(var amount, var isLeft) -> {
+                noteSecondPayment(amount, isLeft);
+                batch.payments.put(payment.earlierAttemptClosed(now));
+            }
             case RefundDue(var amount) -> {
                 batch.payments.put(payment.leftToRefund(now));
                 // An order ends only once, so its id can serve as the id of its final refund.
@@ -212,11 +217,38 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// @return false if the record cannot be applied yet, so that the provider has to repeat its
     ///   webhook
     public boolean reported(Intent intent) {
+        var payment = batch.payments.find(order);
+        if (payment != null && payment.isDirect() && order.status() != OrderStatus.NOTPAYED) {
+            return returnSecondPayment(payment, intent);
+        }
         boolean hasEnded =
                 order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
         return !hasEnded
                 || intent.money() != Money.CAPTURED
                 || confirmed(intent.amount(), intent.reference(), true);
+    }
+
+    /// Starts to return what the provider has for an order that was paid at pick-up or by transfer.
+    ///
+    /// @return false if a call is under way, which may have looked before the money arrived
+    private boolean returnSecondPayment(Payment direct, Intent intent) {
+        if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
+            noteSecondPayment(intent.amount(), false);
+        }
+        if (intent.atProvider() == 0) {
+            return true;
+        }
+        if (direct.dueAt() != null) {
+            return false;
+        }
+        var leased = direct.knownAs(intent.reference()).closingEarlierAttempt(batch.now);
+        batch.paymentCalls.put(order.id(), batch.payments.put(leased));
+        return true;
+    }
+
+    private void noteSecondPayment(long amount, boolean isLeft) {
+        batch.secondPayments.put(
+                order.id(), new SecondPayment(order.id(), amount, isLeft, batch.now));
     }
 
     /// Applies the news that the provider has reserved or taken money, before or after the
@@ -281,6 +313,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.paid.add(order);
         batch.publish(OrderEvents.paid(order, batch.settings));
         new BillingRules(order, batch).repriceBox();
+        // Staff may have withdrawn an entry while the saga was committing the stock.
+        if (payment.isDirect() && new CorrectionRules(order, batch).followMoney()) {
+            new DirectPaymentRules(order, batch).announce();
+        }
     }
 
     /// @param error in the provider's words
@@ -295,7 +331,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
     void giveBack(@Nullable String error) {
         // An order that never had a payment deadline has no payment, so the query is skipped.
         var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
-        if (payment != null) {
+        if (payment == null) {
+            return;
+        }
+        if (payment.isWithdrawn()) {
+            batch.payments.put(payment.released(batch.now));
+        } else {
             call(payment.returning(error, batch.now));
         }
     }
@@ -316,6 +357,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
             call(
                     Payment.unasked(order.id(), intent.amount(), batch.settings.mode(), batch.now)
                             .knownAs(intent.reference()));
+        } else if (payment.isDirect()) {
+            returnSecondPayment(payment, intent);
         } else if (payment.capturedAt() == null) {
             call(payment.knownAs(intent.reference()).returning(null, batch.now));
         }

@@ -1,5 +1,11 @@
 package com.winemall.order.orders.core;
 
+import org.jspecify.annotations.Nullable;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.PaymentProvider.PaidTwice;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.PaymentProvider.Answer;
@@ -87,19 +93,26 @@ public record PaymentSteps(
         return release(direct, intent -> refundSecondPayment(direct, intent));
     }
 
-    /// The money was never revenue, so the order gets no refund of its own. Reconciliation shows
-    /// staff what stays at the provider because it is disputed or cannot be refunded.
+    /// The money was never revenue, so the order gets no refund of its own. It stays at the
+    /// provider if it is disputed or cannot be refunded.
     private Answer refundSecondPayment(Payment direct, Intent intent) {
         var name = "paid-twice-" + direct.attempt();
         long left = intent.atProvider();
-        if (left == 0 || intent.refunds().containsKey(name) || !intent.disputes().isEmpty()) {
-            return new Released();
+        var made = intent.refunds().get(name);
+        if (left == 0 || made != null || !intent.disputes().isEmpty()) {
+            return new PaidTwice(intent.amount(), left > 0 && !isAccepted(made));
         }
         var answer =
                 provider.refund(
                         direct.charge().withReference(intent.reference()),
                         new RefundRequest(name, left, left));
-        return answer instanceof Answer tryAgain ? tryAgain : new Released();
+        return answer instanceof Answer tryAgain
+                ? tryAgain
+                : new PaidTwice(intent.amount(), !isAccepted(answer));
+    }
+
+    private static boolean isAccepted(@Nullable RefundAnswer answer) {
+        return answer instanceof Refunded || answer instanceof RefundPending;
     }
 
     /// Finds out what became of an authorisation whose answer was lost.

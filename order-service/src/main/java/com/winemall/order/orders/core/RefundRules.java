@@ -22,7 +22,7 @@ public record RefundRules(Order order, OrderBatch batch) {
                             id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
             if (Objects.requireNonNull(batch.payments.find(order)).isDirect()) {
                 batch.refunds.put(refund.leftToStaff(batch.now));
-                setOff();
+                new CorrectionRules(order, batch).followMoney();
             } else {
                 batch.refundCalls.add(batch.refunds.put(refund));
             }
@@ -113,9 +113,9 @@ public record RefundRules(Order order, OrderBatch batch) {
         }
         switch (after.state()) {
             case REFUNDED -> batch.book(order, Kind.REFUND, after.amount());
-            case SETTLED, SET_OFF -> batch.book(order, Kind.REFUND_BY_STAFF, after.amount());
-            // A chargeback is booked with its dispute.
-            case REQUESTED, ACCEPTED, HELD, FAILED, DUE, CHARGED_BACK -> {}
+            case SETTLED -> batch.book(order, Kind.REFUND_BY_STAFF, after.amount());
+            // A chargeback is booked with its dispute, and a set-off follows a correction.
+            case REQUESTED, ACCEPTED, HELD, FAILED, DUE, SET_OFF, CHARGED_BACK -> {}
         }
     }
 

@@ -35,7 +35,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         var mode = batch.settings.mode();
         if (order.awaitsPayment()) {
             return intent != null
-                            && (payment == null || !payment.isDirect())
+                            && (payment == null || !payment.isDirect() || payment.isWithdrawn())
                             && intent.money() == Money.CAPTURED
                             && intent.mode().equals(mode)
                             && intent.amount() == order.total()

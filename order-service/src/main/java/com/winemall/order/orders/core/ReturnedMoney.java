@@ -12,6 +12,12 @@ public record ReturnedMoney(Instant at, OrderId orderId, Kind kind, long amount)
     public enum Kind {
         REFUND,
         REFUND_BY_STAFF,
-        CHARGEBACK
+        CHARGEBACK,
+
+        /// The order's money had been recorded by mistake, so its sale no longer counts.
+        CORRECTION,
+
+        /// The missing money has arrived, so the entry reverses a correction.
+        PAYMENT
     }
 }

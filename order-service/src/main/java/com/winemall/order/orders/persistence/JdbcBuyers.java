@@ -94,6 +94,7 @@ class JdbcBuyers implements Buyers {
                         cross join lateral greatest(
                             0, payment.amount - payment.refunded - coalesce(lost.amount, 0)) as kept
                         where %s and %s and payment.test = :test and kept > 0
+                          and (money_balance >= 0 or way = 'PROVIDER')
                           and customer_id not in (select customer_id from former_customer)
                         group by customer_id
                         %s

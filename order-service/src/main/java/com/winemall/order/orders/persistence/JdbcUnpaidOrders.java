@@ -63,7 +63,7 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                                     from jsonb_array_elements(lines) as line
                                     left join pack_size on product_id = (line ->> 'productId')::uuid) as bottles,
                                    status in ('PENDING', 'NOTPAYED', 'PAYING') as unpaid,
-                                   updated_at > :since
+                                   updated_at > :since and reinstated_as is null
                                    and (status = 'TIMEOUT'
                                         -- Orders cancelled within a minute do not count.
                                         or status = 'CANCELLED'

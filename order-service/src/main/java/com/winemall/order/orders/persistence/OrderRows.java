@@ -68,6 +68,8 @@ final class OrderRows {
                             column("origin", "text", Order::origin),
                             column("sale_id", "uuid", Order::saleId),
                             column("replaces", "uuid", Order::replaces),
+                            column("reinstates", "uuid", Order::reinstates),
+                            column("direct_payment", "jsonb", it -> json(it.directPayment())),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "reservation_seconds",
@@ -112,6 +114,9 @@ final class OrderRows {
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
                             column("direct_payment", "jsonb", it -> json(it.directPayment())),
                             column("money_balance", "bigint", Order::moneyBalance),
+                            column("is_reopened", "boolean", Order::isReopened),
+                            column("is_corrected", "boolean", Order::isCorrected),
+                            column("reinstated_as", "uuid", Order::reinstatedAs),
                             column("position", "integer", Order::position),
                             column(
                                     "cancel_reason",
@@ -239,6 +244,10 @@ final class OrderRows {
         state.basis = basis(row);
         state.deadlineCountsFrom = instantOrNull(row, "deadline_counts_from");
         state.replaces = convert(row.getObject("replaces", UUID.class), OrderId::new);
+        state.isReopened = row.getBoolean("is_reopened");
+        state.isCorrected = row.getBoolean("is_corrected");
+        state.reinstates = convert(row.getObject("reinstates", UUID.class), OrderId::new);
+        state.reinstatedAs = convert(row.getObject("reinstated_as", UUID.class), OrderId::new);
         return new Order(placement(row), state);
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.reduction;
 
+import com.winemall.order.orders.core.RefundState;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
@@ -142,7 +143,10 @@ class RefundController {
                 reductions.of(Set.of(order.id())).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
         return refunds.of(Set.of(order.id())).stream()
-                .filter(refund -> all || reduced.containsKey(refund.id()))
+                // An order that has ended without its money has nothing to refund.
+                .filter(refund ->
+                        reduced.containsKey(refund.id())
+                                || (all && refund.state() != RefundState.SET_OFF))
                 .map(refund -> RefundView.of(refund, reduced.get(refund.id()), caller))
                 .toList();
     }

@@ -155,6 +155,8 @@ public record OrderView(
     /// @param surplus what staff have to give back
     /// @param entries in answers to staff only
     /// @param inDoubt true in answers to staff while the audit names the order, even an ended one
+    /// @param reinstates the lapsed order whose late money this one got
+    /// @param reinstatedAs the order to which the money of this lapsed one has moved
     @Schema(name = "DirectPayment")
     public record DirectPaymentView(
             WayToPay way,
@@ -162,7 +164,9 @@ public record OrderView(
             long missing,
             long surplus,
             @Nullable List<MoneyEntry> entries,
-            @Nullable Boolean inDoubt) {
+            @Nullable Boolean inDoubt,
+            @Nullable OrderId reinstates,
+            @Nullable OrderId reinstatedAs) {
 
         static @Nullable DirectPaymentView of(Order order, boolean showsBooks) {
             var direct = order.directPayment();
@@ -174,7 +178,9 @@ public record OrderView(
                             order.moneyMissing(),
                             order.surplus(),
                             showsBooks ? direct.entries() : null,
-                            (showsBooks && order.isInDoubt()) ? true : null);
+                            (showsBooks && order.isInDoubt()) ? true : null,
+                            order.reinstates(),
+                            order.reinstatedAs());
         }
     }
 

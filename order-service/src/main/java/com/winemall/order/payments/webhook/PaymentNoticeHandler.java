@@ -68,12 +68,14 @@ class PaymentNoticeHandler {
             return true;
         }
         var approved = notice.approved();
+        boolean mayBePaidDirectly =
+                order.directPayment() != null && order.status() != OrderStatus.NOTPAYED;
         // An approval tells nothing new if the customer's browser has come back and paid first.
-        if (approved != null && order.status() == OrderStatus.PREPARING) {
+        if (approved != null && order.status() == OrderStatus.PREPARING && !mayBePaidDirectly) {
             return true;
         }
         payments.askNow(order.id(), clock.instant());
-        if (!order.awaitsPayment()) {
+        if (!order.awaitsPayment() || mayBePaidDirectly) {
             refunds.lookNow(order.id());
             return look(order);
         }
@@ -104,15 +106,19 @@ class PaymentNoticeHandler {
                 .log("approved payment confirmed after the provider's report");
         return switch (outcome) {
             case PayOrder.Outcome.Busy _ -> false;
-            // The provider's window may have charged the customer anyway. Unless a payment is under
+            // The provider's window may have charged the customer anyway. Unless an online payment
+            // is under
             // way, the provider is asked to repeat the webhook, which then finds the order paid or
             // ended.
-            case PayOrder.Outcome.Refusal refusal -> refusal.order().status() == OrderStatus.PAYING;
+            case PayOrder.Outcome.Refusal refusal ->
+                    refusal.order().status() == OrderStatus.PAYING
+                            && refusal.order().directPayment() == null;
             default -> true;
         };
     }
 
-    /// Looks for disputes, and for money that arrived after the order had ended.
+    /// Looks for disputes, and for money that arrived after the order had ended or was paid at
+    /// pick-up or by transfer.
     private boolean look(Order order) {
         var payment = payments.find(order.id()).orElse(null);
         var charge =
@@ -120,7 +126,8 @@ class PaymentNoticeHandler {
         var found = provider.find(charge);
         if (found instanceof Intent intent) {
             disputes.update(order.id(), intent.disputes());
-            if (order.status().isEnded() && intent.money() == Money.CAPTURED) {
+            if ((payment != null && payment.isDirect())
+                    || (order.status().isEnded() && intent.money() == Money.CAPTURED)) {
                 return batches.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
             }
         }

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.core;
 
+import com.winemall.contracts.CancelReason;
 import com.winemall.order.sales.core.BallotRecords.FollowedLot;
 import com.winemall.order.sales.core.LotOutcome.Stage;
 import com.winemall.order.sales.core.Outcome.By;
@@ -132,7 +133,10 @@ final class BallotOutcomes {
         int held = before.held() - removed;
         var stage = before.stage();
         if (order.status().isEnded() && held > 0) {
-            write(at, lot, endOf(lot, order, held));
+            // An order can lapse after its PAID only if staff have withdrawn that payment.
+            boolean wasReopened =
+                    stage == Stage.PAID && order.reason() == CancelReason.PAYMENT_TIMEOUT;
+            write(at, lot, wasReopened ? By.STAFF.cancelled(held, null) : endOf(lot, order, held));
             held = 0;
         } else if (order.status().isPaid() && stage == Stage.ORDERED) {
             write(at, lot, Event.PAID.of(held));

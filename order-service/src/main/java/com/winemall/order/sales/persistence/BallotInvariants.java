@@ -86,7 +86,8 @@ class BallotInvariants {
                 where granted > 0 and ordered.updated_at < :now - :grace::interval
                   and %s = held + ordered.written_off
                   and (is_ordered is not true or won + moved <> held
-                       or held > 0 and published.is_paid <> ordered.is_paid)
+                       or held > 0 and published.is_paid <> ordered.is_paid
+                          and not (published.is_paid and is_reopened))
                 """
                         .formatted(JdbcBallotRecords.UNITS_ORDERED));
     }

@@ -106,7 +106,8 @@ class SaleInvariants {
                       where number is not null and place.state <> 'REFUSED'
                         and (:all or pool_id = any(:ids::uuid[])
                                   or reference = any(:ids::uuid[]))) as place
-                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units, sale_id
+                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units, sale_id,
+                                  is_reopened
                            from sale_order
                            where sale_id in (select id from sale where kind = 'RELEASE')
                              and (:all or offer_id = any(:ids::uuid[])
@@ -120,6 +121,7 @@ class SaleInvariants {
                               when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'
                           or is_ended and has_units
                               when 'SOLD' then not is_unpaid and not is_ended
+                            or is_reopened and has_units
                                   or is_cancelled and (has_units or exists (
                                       select from sale_order line
                                       where line.id = ordered.id and line.written_off > 0))

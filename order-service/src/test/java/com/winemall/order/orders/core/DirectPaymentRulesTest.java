@@ -12,6 +12,15 @@ import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.settings.Vat;
+import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.order.orders.core.ReinstatementRules.Outcome.NotPossible;
+import com.winemall.order.orders.core.ReinstatementRules.Outcome.Placed;
+import java.math.BigDecimal;
+import java.util.Map;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
@@ -38,18 +47,23 @@ import org.junit.jupiter.api.Test;
 class DirectPaymentRulesTest {
 
     private static final String CODE = "123456";
+    private static final Order.Staff MINA = new Order.Staff(CUSTOMER, "Mina");
+
+    /// What is left of the total after a refund of 9,000 won.
+    private static final long REST = 70_000;
+
     private static final Fulfilment IN_STORE = Fulfilment.pickup(StoredOrder.STORE.id());
 
     private final StoredOrder stored = StoredOrder.anOrder(IN_STORE).accepted();
 
     @Test
     void the_counter_takes_no_missing_money_while_it_could_not_hand_the_order_over() {
-        withdraw(paid());
+        withdraw(paidAndRefundedInPart());
         stored.isShippingStopped = true;
 
-        assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.ShippingStopped());
+        assertThat(atCounter(CODE, REST)).isEqualTo(new Outcome.ShippingStopped());
 
-        assertMoney(OrderStatus.PREPARING, TOTAL, 0);
+        assertMoney(OrderStatus.PREPARING, REST, 0);
     }
 
     @Test
@@ -348,26 +362,212 @@ class DirectPaymentRulesTest {
     }
 
     @Test
-    void an_order_whose_entry_was_a_mistake_stays_until_it_is_paid() {
+    void a_withdrawn_payment_leaves_the_order_unpaid_for_the_time_that_was_left() {
+        var mistake = paid();
+        stored.at(day(2)).then(it -> it.fulfilment().ready(null, "1"));
+
+        withdraw(mistake);
+
+        assertMoney(NOTPAYED, TOTAL, 0);
+        assertThat(stored.batch.withdrawnPayments())
+                .containsExactly(
+                        new WithdrawnPayment(
+                                ID, day(0), day(2), TOTAL, AT_PICKUP, stored.order.bill(), null));
+        assertThat(stored.batch.events())
+                .hasExactlyElementsOfTypes(
+                        ReadinessWithdrawn.class,
+                        PaymentExtended.class,
+                        MoneyRecorded.class,
+                        WayToPayChosen.class);
+        assertThat((WayToPayChosen) stored.batch.events().getLast())
+                .extracting(
+                        WayToPayChosen::amount, WayToPayChosen::paymentDueAt, WayToPayChosen::code)
+                .containsExactly(TOTAL, day(5), CODE);
+        assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
+    }
+
+    @Test
+    void a_reopened_order_is_paid_by_card_when_the_saga_repeats_its_outcome() {
+        withdraw(paid());
+        stored.committed().assertUnchanged();
+
+        stored.paid();
+
+        assertMoney(PREPARING, 0, 0);
+        assertThat(stored.payment.isDirect()).isFalse();
+        assertThat(stored.event(OrderPaid.class).again()).isTrue();
+    }
+
+    @Test
+    void a_reopened_order_ends_without_a_refund_and_without_the_provider() {
         withdraw(paid());
 
-        assertMoney(PREPARING, TOTAL, 0);
+        stored.cancelled();
+
+        assertMoney(CANCELLED, 0, 0);
+        assertThat(stored.refunds).isEmpty();
+        assertThat(stored.batch.paymentCalls()).isEmpty();
+        assertThat(stored.payment.status()).isEqualTo(PaymentStatus.RETURNED);
+    }
+
+    @Test
+    void a_reopened_order_gets_more_time_at_once_and_asks_the_saga_to_cancel_when_it_lapses() {
+        withdraw(paid());
+
+        assertThat(stored.<Object>change(it -> it.deadlines().extendTo(day(9))))
+                .isInstanceOf(ExtensionRules.Outcome.Extended.class);
+        assertThat(stored.batch.commands()).isEmpty();
+
+        assertThat(stored.due().event(OrderCancelRequested.class).reason())
+                .isEqualTo(CancelReason.PAYMENT_TIMEOUT);
+        assertThat(stored.now).isEqualTo(day(9));
+        assertMoney(OrderStatus.TIMEOUT, 0, 0);
+    }
+
+    @Test
+    void a_reopened_order_ends_if_the_till_sells_its_bottles() {
+        withdraw(paid());
+
+        stored.then(it -> it.fulfilment().setShort(true)).due();
+
+        assertThat(stored.order.reason()).isEqualTo(CancelReason.SOLD_AT_COUNTER);
+    }
+
+    @Test
+    void an_entry_that_is_withdrawn_before_the_saga_answers_reopens_the_order_afterwards() {
+        chosen(TRANSFER);
+        withdraw(receive(TOTAL));
+
+        stored.committed();
+
+        assertMoney(NOTPAYED, TOTAL, 0);
+        assertThat(stored.batch.withdrawnPayments()).hasSize(1);
+    }
+
+    @Test
+    void the_sale_of_collected_wine_is_out_of_the_books_until_all_its_money_has_come() {
+        var mistake = paid();
+        collect();
+
+        withdraw(mistake);
+        assertBooked(ReturnedMoney.Kind.CORRECTION, TOTAL);
+        assertMoney(OrderStatus.COLLECTED, TOTAL, 0);
+
+        receive(9_000);
+        assertThat(stored.batch.returnedMoney()).isEmpty();
+        receive(REST);
+        assertBooked(ReturnedMoney.Kind.PAYMENT, -TOTAL);
+    }
+
+    @Test
+    void a_charge_that_the_provider_reports_after_a_direct_payment_is_refunded_and_listed() {
+        var provider = new RememberingProvider();
+        var steps = new PaymentSteps(provider, null, StoredOrder.WON, () -> day(0));
+        paid();
+        provider.chargeLate(ID, TOTAL);
+        var intent = (PaymentProvider.Intent) provider.find(stored.payment.charge());
+
+        assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isTrue();
+        assertThat(stored.batch.paymentCalls()).containsExactly(stored.payment);
+        assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isFalse();
+        stored.answered(steps.next(stored.payment));
+
+        assertThat(provider.booksOf(ID).returned()).isEqualTo(TOTAL);
+        assertThat(stored.batch.secondPayments())
+                .containsExactly(new SecondPayment(ID, TOTAL, false, day(0)));
+        assertMoney(PREPARING, 0, 0);
+    }
+
+    @Test
+    void a_late_transfer_moves_to_a_new_order_with_the_same_prices_and_terms() {
+        chosen(TRANSFER);
+        var part = receive(9_000);
+        lapse();
+        stored.vat = new Vat(BigDecimal.TEN);
+        var late = entry(Kind.RECEIVED, REST);
+
+        var successor = ((Placed) reinstate(late, 2)).successor();
+
+        assertMoney(OrderStatus.TIMEOUT, 0, 0);
+        assertThat(stored.batch.events())
+                .hasExactlyElementsOfTypes(MoneyRecorded.class, OrderPlaced.class);
+        assertThat(successor.lines())
+                .containsExactly(
+                        LineItem.agreed(StoredOrder.ALMAVIVA, 2, 30_000),
+                        LineItem.agreed(StoredOrder.BAROLO, 1, 20_000));
+        assertThat(successor.conditions()).isEqualTo(stored.order.conditions());
+        assertThat(successor.directPayment().entries())
+                .map(MoneyEntry::id)
+                .containsExactly(part.id(), late.id());
+        assertThat(successor.surplus()).isZero();
+
+        stored.replaced = new StoredOrder(successor);
+        assertThat(reinstate(late, 0)).isEqualTo(new Placed(successor));
+        stored.assertUnchanged();
+        assertThat(reinstate(entry(Kind.RECEIVED, REST), 2)).isInstanceOf(NotPossible.class);
+    }
+
+    @Test
+    void an_order_is_not_reinstated_without_its_money_or_its_bottles_or_before_it_has_lapsed() {
+        chosen(TRANSFER);
+        var late = entry(Kind.RECEIVED, TOTAL);
+        assertThat(reinstate(late, 2)).isInstanceOf(NotPossible.class);
+        stored.due();
+        assertThat(reinstate(late, 2)).isInstanceOf(NotPossible.class);
+        stored.after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
+
+        assertThat(reinstate(entry(Kind.RECEIVED, TOTAL - 1), 2)).isInstanceOf(NotPossible.class);
+        stored.assertUnchanged();
+        assertThat(reinstate(late, 1))
+                .isEqualTo(new ReinstatementRules.Outcome.OutOfStock(StoredOrder.ALMAVIVA, 1));
+        stored.assertUnchanged();
+    }
+
+    @Test
+    void a_new_order_that_costs_more_asks_for_the_rest_and_a_refused_one_keeps_the_money() {
+        chosen(AT_PICKUP);
+        lapse();
+        var successor = ((Placed) reinstate(entry(Kind.RECEIVED, TOTAL), 2)).successor();
+
+        var dearer = new StoredOrder(successor).after(StoredOrder.completed(2, 0, 0));
+        var refused =
+                new StoredOrder(successor)
+                        .after(StoredOrder.canceled(2, CancelReason.COUPON_REJECTED));
+
+        assertThat(((WayToPayChosen) dearer.batch.events().getLast()).amount()).isEqualTo(1_000);
+        assertThat(refused.order.surplus()).isEqualTo(TOTAL);
+        assertThat(
+                        refused.<Object>change(it ->
+                                it.reinstatement().place(null, MINA, Duration.ofDays(2), Map.of())))
+                .isInstanceOf(Placed.class);
+    }
+
+    @Test
+    void an_order_with_a_refund_whose_entry_was_a_mistake_stays_until_it_is_paid() {
+        withdraw(paidAndRefundedInPart());
+
+        assertBooked(ReturnedMoney.Kind.CORRECTION, TOTAL);
+        assertMoney(PREPARING, REST, 0);
         assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.UNPAID));
         stored.then(it -> it.fulfilment().ready(null, "1")).assertUnchanged();
 
-        atCounter(CODE, TOTAL);
+        atCounter(CODE, REST);
+        assertBooked(ReturnedMoney.Kind.PAYMENT, -REST);
         collect();
         assertMoney(OrderStatus.COLLECTED, 0, 0);
     }
 
     @Test
     void staff_give_back_only_what_they_have_really_received() {
-        withdraw(paid());
+        withdraw(paidAndRefundedInPart());
         receive(7_900);
 
         stored.cancelled();
 
-        assertThat(stored.refunds.values()).map(Refund::state).containsExactly(RefundState.SET_OFF);
+        assertThat(stored.refunds.values())
+                .map(Refund::state)
+                .containsExactly(RefundState.SET_OFF, RefundState.SET_OFF);
+        assertThat(stored.batch.returnedMoney()).isEmpty();
         assertMoney(CANCELLED, 0, 7_900);
     }
 
@@ -379,6 +579,7 @@ class DirectPaymentRulesTest {
         withdraw(mistake);
 
         assertThat(stored.refunds.values()).map(Refund::state).containsExactly(RefundState.SET_OFF);
+        assertBooked(ReturnedMoney.Kind.CORRECTION, TOTAL);
         assertMoney(CANCELLED, 0, 0);
     }
 
@@ -489,6 +690,33 @@ class DirectPaymentRulesTest {
         var entry = receive(TOTAL);
         stored.committed();
         return entry;
+    }
+
+    private NewEntry paidAndRefundedInPart() {
+        var entry = paid();
+        stored.then(it ->
+                it.reductions()
+                        .refund(new ReduceOrder(List.of(), TOTAL - REST, "late", null, false)));
+        return entry;
+    }
+
+    private void lapse() {
+        stored.due().after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
+    }
+
+    private ReinstatementRules.Outcome reinstate(NewEntry late, int almavivaLeft) {
+        return stored.change(it ->
+                it.reinstatement()
+                        .place(
+                                late,
+                                MINA,
+                                Duration.ofDays(2),
+                                Map.of(StoredOrder.ALMAVIVA, almavivaLeft)));
+    }
+
+    private void assertBooked(ReturnedMoney.Kind kind, long amount) {
+        assertThat(stored.batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(stored.now, ID, kind, amount));
     }
 
     private static NewEntry entry(Kind kind, long amount) {

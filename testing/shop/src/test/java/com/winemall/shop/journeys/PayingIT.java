@@ -1,9 +1,13 @@
 package com.winemall.shop.journeys;
 
+import static com.winemall.shop.Shop.eventually;
 import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.util.List;
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
 import java.time.Duration;
@@ -86,6 +90,63 @@ class PayingIT extends Journey {
         shop.advanceClockTo(order.paymentDueAt());
         order.awaitStatus("TIMEOUT");
         merchant.awaitStock(wine, available(1));
+    }
+
+    @Test
+    void
+            a_transfer_that_was_recorded_for_the_wrong_order_is_corrected_and_fills_the_right_one_late() {
+        var wine = merchant.addWine(9);
+        var wrong = orderToPayByTransfer(wine);
+        var right = orderToPayByTransfer(wine);
+        var slip = UUID.randomUUID();
+        merchant.post(
+                wrong.path() + "/money-entries",
+                Map.of("id", slip, "kind", "RECEIVED", "means", "TRANSFER", "amount", PRICE));
+        wrong.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
+        shop.advanceClockTo(right.paymentDueAt());
+        right.awaitStatus("TIMEOUT").customer().awaitMails("ORDER_TIMED_OUT");
+        assertThat(sold(wine)).containsExactly(PRICE);
+
+        merchant.login().delete(wrong.path() + "/money-entries/" + slip).expect(200);
+        assertThat(wrong.status()).isEqualTo("NOTPAYED");
+        assertThat(sold(wine)).isEmpty();
+        shop.assertAuditHolds();
+
+        var late =
+                Map.of(
+                        "payment",
+                        Map.of("id", UUID.randomUUID(), "means", "TRANSFER", "amount", PRICE));
+        var id = merchant.post(right.path() + "/reinstatement", late).path("id").asString();
+        new Order(right.customer(), id).awaitStatus("PREPARING");
+        right.customer().awaitMails("MONEY_RECORDED", "ORDER_PAID");
+        assertThat(merchant.post(right.path() + "/reinstatement", late).path("id").asString())
+                .isEqualTo(id);
+
+        shop.advanceClockTo(wrong.paymentDueAt().minus(Duration.ofHours(1)));
+        wrong.customer().awaitMails("DIRECT_PAYMENT_REMINDER");
+        wrong.pay();
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(wrong.customer().mails())
+                                .filteredOn("ORDER_PAID"::equals)
+                                .hasSize(2));
+        assertThat(charged()).isEqualTo(PRICE);
+        assertThat(sold(wine)).containsExactly(2 * PRICE);
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(7));
+    }
+
+    /// Returns the wine's takings in the report of the last week, if it has a row there.
+    private List<Long> sold(Wine wine) {
+        var today = LocalDate.ofInstant(shop.now(), ZoneOffset.UTC);
+        return merchant.read(
+                        "/api/reports/sales?limit=1000&from=%s&until=%s"
+                                .formatted(today.minusDays(7), today.plusDays(1)))
+                .path("wines")
+                .valueStream()
+                .filter(it -> it.path("productId").asString().equals(wine.id()))
+                .map(it -> it.findValue("gross").asLong())
+                .toList();
     }
 
     private Order orderToPayByTransfer(Wine wine) {

@@ -1,5 +1,6 @@
 package com.winemall.order.backoffice.statement;
 
+import com.winemall.order.orders.core.WithdrawnPayment;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Reduction;
@@ -12,6 +13,28 @@ import java.util.List;
 public final class SimulatedStatement {
 
     private SimulatedStatement() {}
+
+    public static List<Booking> bookingsOf(Order order, WithdrawnPayment payment) {
+        var correction =
+                new PaidOrder.Returned(
+                        payment.withdrawnAt(), Booking.Kind.CORRECTION, payment.amount());
+        return new PaidOrder(
+                        order.id(),
+                        order.customerId(),
+                        order.saleId(),
+                        false,
+                        payment.bill(),
+                        0,
+                        payment.country(),
+                        order.conditions().vatPercent(),
+                        payment.paidAt(),
+                        payment.amount(),
+                        null,
+                        payment.way(),
+                        List.of(),
+                        List.of(correction))
+                .bookings();
+    }
 
     public static List<Booking> bookingsOf(
             Order order,

@@ -1,0 +1,124 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Fills an order whose money came after its deadline (ADR 98). An order that has ended stays
+/// ended, so the money moves to a new one with the same wines and prices. Its saga takes only
+/// bottles that any customer could order now, and redeems the coupon again.
+public record ReinstatementRules(Order order, OrderBatch batch) {
+
+    /// Places the new order. A repeated request finds it, and a refusal changes nothing.
+    ///
+    /// @param late money to record first; null if all of it is recorded
+    /// @param within the time in which the customer has to pay any rest
+    /// @param unclaimed the units of each wine that no order, queue or sale claims, as far as they
+    ///   are known
+    public Outcome place(
+            @Nullable NewEntry late,
+            Order.Staff by,
+            Duration within,
+            Map<ProductId, Integer> unclaimed) {
+        var successorId = order.reinstatedAs();
+        if (successorId != null) {
+            return repeated(successorId, late);
+        }
+        var obstacle = whyNot();
+        if (obstacle != null) {
+            return new Outcome.NotPossible(order, obstacle);
+        }
+        var account = Objects.requireNonNull(order.directPayment());
+        if (late != null && account.entry(late.id()).isEmpty()) {
+            if (account.entries().size() >= DirectPaymentRules.ENTRIES_MAX) {
+                return new Outcome.NotPossible(order, "No further money can be recorded for it");
+            }
+            account = account.with(late.at(batch.now));
+        }
+        if (account.received() <= 0 || account.received() < order.total()) {
+            return new Outcome.NotPossible(order, "The money does not cover the order");
+        }
+        for (var line : order.linesLeft()) {
+            var units = unclaimed.get(line.productId());
+            if (units != null && units < line.quantity()) {
+                return new Outcome.OutOfStock(line.productId(), units);
+            }
+        }
+        order.setDirectPayment(account);
+        var successor =
+                Order.reinstating(
+                        order,
+                        new OrderId(batch.ids.get()),
+                        coupon(),
+                        by,
+                        within,
+                        batch.settings.times(),
+                        batch.now);
+        order.setDirectPayment(account.withoutEntries());
+        order.reinstateAs(successor.id());
+        batch.publish(
+                new MoneyRecorded(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        MoneyRecorded.Kind.RECEIVED,
+                        account.received(),
+                        0,
+                        0,
+                        by.name(),
+                        batch.now,
+                        successor.id()));
+        batch.place(successor);
+        return new Outcome.Placed(successor);
+    }
+
+    private Outcome repeated(OrderId successorId, @Nullable NewEntry late) {
+        var successor = batch.otherOrders.of(Set.of(successorId)).iterator().next();
+        return late == null
+                        || Objects.requireNonNull(successor.directPayment())
+                                .entry(late.id())
+                                .isPresent()
+                ? new Outcome.Placed(successor)
+                : new Outcome.NotPossible(order, "The order was reinstated before");
+    }
+
+    /// Staff can try again with a new order that the saga has refused.
+    private @Nullable String whyNot() {
+        if (order.directPayment() == null
+                || !(order.status() == OrderStatus.TIMEOUT || order.wasRefused())) {
+            return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
+        }
+        if (order.dueAt() != null) {
+            return "Its bottles and its coupon are not back yet. Try again in a moment";
+        }
+        return order.storedHold() != null || order.isInDoubt()
+                ? "The order is on hold for a review or a finding of the audit"
+                : null;
+    }
+
+    /// Returns null if the coupon gave no discount, or has just been refused.
+    private @Nullable CouponCode coupon() {
+        boolean counts =
+                order.wasRefused()
+                        ? order.reason() != CancelReason.COUPON_REJECTED
+                        : order.bill().discount() > 0;
+        return counts ? order.checkout().couponCode() : null;
+    }
+
+    public sealed interface Outcome {
+
+        record Placed(Order successor) implements Outcome {}
+
+        record OutOfStock(ProductId wine, int available) implements Outcome {}
+
+        record NotPossible(Order order, String detail) implements Outcome {}
+    }
+}

@@ -1,0 +1,146 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WayToPay;
+import com.winemall.order.orders.AnswerTimeouts;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.MoneyEntry;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.ReinstatementRules.Outcome;
+import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.UnclaimedStock;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class ReinstatementController {
+
+    private static final Problem NOT_REINSTATABLE =
+            new Problem("NOT_REINSTATABLE", 409, "The order cannot be reinstated");
+    private static final Problem NO_STOCK_TO_REINSTATE =
+            new Problem("NO_STOCK_TO_REINSTATE", 409, "Too few bottles are free for the order");
+
+    private final Orders orders;
+    private final OrderBatches batches;
+    private final OrderWatchers watchers;
+    private final AnswerTimeouts timeouts;
+    private final UnclaimedStock stock;
+    private final Buyers buyers;
+    private final RewindGate rewinds;
+    private final CurrentSettings shop;
+    private final Clock clock;
+
+    ReinstatementController(
+            Orders orders,
+            OrderBatches batches,
+            OrderWatchers watchers,
+            AnswerTimeouts timeouts,
+            UnclaimedStock stock,
+            Buyers buyers,
+            RewindGate rewinds,
+            CurrentSettings shop,
+            Clock clock) {
+        this.orders = orders;
+        this.batches = batches;
+        this.watchers = watchers;
+        this.timeouts = timeouts;
+        this.stock = stock;
+        this.buyers = buyers;
+        this.rewinds = rewinds;
+        this.shop = shop;
+        this.clock = clock;
+    }
+
+    /// Moves the order's money to a new order with the same wines and prices, and answers with that
+    /// one after waiting a few seconds for its payment. It takes only bottles that no order, queue
+    /// or sale claims. A repeated call answers with the same order.
+    @Operation(summary = "Fill a lapsed order whose money has come late")
+    @PostMapping("/api/orders/{id}/reinstatement")
+    OrderView reinstate(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody Reinstatement body) {
+        var lapsed = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
+        requireOrdering(lapsed);
+        var unclaimed = stock.of(lapsed.linesLeft().stream().map(LineItem::productId).toList());
+        var late = body.payment() == null ? null : body.payment().by(caller);
+        var by = new Order.Staff(caller.id(), caller.name());
+        var account = lapsed.directPayment();
+        var within =
+                shop.get().waysToPay().timeFor(account == null ? WayToPay.TRANSFER : account.way());
+        var outcome =
+                batches.change(
+                        lapsed.id(), it -> it.reinstatement().place(late, by, within, unclaimed));
+        return switch (outcome.orElseThrow()) {
+            case Outcome.Placed(var successor) -> OrderView.forStaff(awaitSaga(successor));
+            case Outcome.OutOfStock(var wine, int available) ->
+                    throw new ProblemException(
+                            NO_STOCK_TO_REINSTATE,
+                            "Other customers or a sale have the bottles now. Nothing was recorded. Record the money, and give it back",
+                            Map.of("productId", wine, "available", available));
+            case Outcome.NotPossible(var order, var detail) ->
+                    throw OrderProblem.refused(NOT_REINSTATABLE, detail, order);
+        };
+    }
+
+    private void requireOrdering(Order lapsed) {
+        rewinds.requireSelling();
+        if (lapsed.checkout().couponCode() != null) {
+            rewinds.requireCoupons();
+        }
+        var customer = lapsed.customerId();
+        if (!buyers.whoLeft(List.of(customer)).isEmpty()
+                || buyers.wasBlockedSince(customer, clock.instant())) {
+            throw OrderProblem.refused(
+                    NOT_REINSTATABLE, "The customer's account is deleted or blocked", lapsed);
+        }
+    }
+
+    private Order awaitSaga(Order successor) {
+        if (isUnderWay(successor)) {
+            watchers.await(successor, it -> !isUnderWay(it), timeouts.payment());
+        }
+        return orders.find(successor.id()).orElseThrow();
+    }
+
+    private static boolean isUnderWay(Order order) {
+        return order.status() == OrderStatus.PENDING || order.status() == OrderStatus.PAYING;
+    }
+
+    /// @param payment money to record in the same step; absent if all of it is recorded
+    record Reinstatement(@Nullable @Valid LatePayment payment) implements StrictBody {}
+
+    /// @param id is made by the client; the same id again records nothing
+    /// @param amount in minor units
+    record LatePayment(
+            @NotNull UUID id,
+            @NotNull MoneyEntry.Means means,
+            @Positive @Max(MoneyEntry.AMOUNT_MAX) long amount)
+            implements StrictBody {
+
+        NewEntry by(Caller staff) {
+            return new NewEntry(id, MoneyEntry.Kind.RECEIVED, means, amount, staff.name());
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package com.winemall.order.payments.refund;
+
+import com.winemall.order.orders.SecondPayments;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class SecondPaymentController {
+
+    private final SecondPayments payments;
+
+    SecondPaymentController(SecondPayments payments) {
+        this.payments = payments;
+    }
+
+    /// The shop refunds such a charge by itself as soon as the provider reports it.
+    @Operation(
+            summary = "List the online charges of orders that were paid at pick-up or by transfer")
+    @GetMapping("/api/payments/second-payments")
+    PageOf<SecondPayments.Listed> list(@Valid Paging paging) {
+        paging.refuseAfter();
+        return PageOf.of(payments.list(paging.offset(), paging.size()), paging, payments::count);
+    }
+}
