@@ -36,7 +36,8 @@ class MailProgramsTest {
 
     /// By the data of caniemail.com. Needs npm. Without `<body>`, the outer table has the same
     /// background; without `role`, screen readers announce that table; without `white-space`, the
-    /// lines of a message from staff run together.
+    /// lines of a message from staff run together; without `word-break`, which only Windows Mail
+    /// lacks, a ballot's receipt stays on one long line.
     @Test
     @Tag("nightly")
     void common_mail_programs_support_what_the_templates_use() throws Exception {
@@ -54,7 +55,8 @@ class MailProgramsTest {
                 "caniemail@1.0.5");
 
         assertThat(run(directory, "node", "check.mjs").lines().distinct())
-                .containsExactlyInAnyOrder("<body> element", "role attribute", "white-space");
+                .containsExactlyInAnyOrder(
+                        "<body> element", "role attribute", "white-space", "word-break");
     }
 
     private static List<String> colours(String text) {
