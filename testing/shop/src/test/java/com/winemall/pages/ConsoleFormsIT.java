@@ -293,6 +293,22 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
+    void a_barcode_with_a_wrong_check_digit_is_called_mistyped() {
+        open("/console/new-wine");
+        page.getByText("More: size").click();
+        var barcode = page.getByLabel("Barcode");
+
+        barcode.fill("4006381333932");
+        assertThat(barcode)
+                .hasJSProperty(
+                        "validationMessage",
+                        "This barcode is mistyped. Compare it with the label.");
+
+        barcode.fill("4006381333931");
+        assertThat(barcode).hasJSProperty("validationMessage", "");
+    }
+
+    @Test
     void a_wine_that_was_ordered_is_not_deleted() {
         var wine = merchant.addWine(1);
         shop.newShopper().order(wine, 1);

@@ -122,9 +122,9 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(page.getByText("does not match any wine in this order")).isVisible();
         scan(EAN);
         assertThat(page.getByText("1 / 2")).isVisible();
-        scan(EAN);
+        scan("https://example.com/01/0" + EAN + "/10/L42");
         assertThat(page.getByText("2 / 2")).isVisible();
-        scan(EAN);
+        scan("(01)0" + EAN + "(10)L42");
         assertThat(page.getByText("One too many of Domaine Exemple Merlot 2020")).isVisible();
         assertThat(sent.read().propertyNames()).doesNotContain("packedAt");
         page.getByLabel("Riesling").check();

@@ -184,6 +184,22 @@ class WineImportPagesIT extends ConsoleTest {
                 .isEmpty();
     }
 
+    @Test
+    void an_undone_import_names_the_field_that_was_edited_since() {
+        var wine = merchant.addWine(1);
+        chooseFile("id,price,description\n%s,3900,Plums\n".formatted(wine.id()));
+        button("Show the preview").click();
+        startImport("Import 1 wine");
+        merchant.login().patch(wine.path(), Map.of("description", "Cherries")).expect(200);
+        var latest = page.locator(".import-job").first();
+
+        button(latest, "Undo the import").click();
+        dialog().locator(".danger").click();
+
+        assertThat(latest).containsText("Not undone: Description.");
+        assertThat(merchant.read(wine.path()).get("price").asLong()).isEqualTo(Wine.PRICE);
+    }
+
     private void chooseFile(String text) {
         openAsAdministrator(PAGE);
         page.getByLabel("Import a list of wines").setInputFiles(csv(text));

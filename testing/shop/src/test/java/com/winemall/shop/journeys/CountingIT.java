@@ -9,10 +9,24 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Counting the stock while the shop goes on")
 class CountingIT extends Journey {
+
+    @RepeatedTest(3)
+    void a_correct_count_right_after_a_hand_over_cancels_no_order() {
+        var wine = merchant.addWine(2);
+        var paid = shop.newShopper().buy(wine, 1);
+        var unpaid = shop.newShopper().order(wine, 1).awaitStatus("NOTPAYED");
+
+        handOver(paid);
+
+        assertCountChangesNothing(wine, 1, shop.now());
+        assertThat(merchant.stockOf(wine)).isEqualTo(available(0).andHeld(1));
+        assertThat(unpaid.status()).isEqualTo("NOTPAYED");
+    }
 
     @Test
     void a_correct_count_changes_nothing_right_before_or_after_a_write_off_or_a_return() {
