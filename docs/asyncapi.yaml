@@ -26,6 +26,10 @@ channels:
         $ref: "#/components/messages/PaymentPageOpened"
       WayToPayChosen:
         $ref: "#/components/messages/WayToPayChosen"
+      PaymentRequestRevised:
+        $ref: "#/components/messages/PaymentRequestRevised"
+      OrderUpdated:
+        $ref: "#/components/messages/OrderUpdated"
       MoneyRecorded:
         $ref: "#/components/messages/MoneyRecorded"
       PaymentAuthorized:
@@ -402,10 +406,12 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.events"
-    summary: "Sends e-mails about payment, shipment, pick-up and withdrawals."
+    summary: "Sends e-mails about payment, shipment, pick-up and withdrawals, and webhooks."
     tags:
       - name: notification-service
     messages:
+      - $ref: "#/channels/order.events/messages/PaymentRequestRevised"
+      - $ref: "#/channels/order.events/messages/OrderUpdated"
       - $ref: "#/channels/order.events/messages/OrderPaid"
       - $ref: "#/channels/order.events/messages/AddressChanged"
       - $ref: "#/channels/order.events/messages/OrderShipped"
@@ -1048,6 +1054,124 @@ components:
             amount: 939000
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
             chosenAt: "2026-01-02T03:04:05.006007Z"
+    PaymentRequestRevised:
+      name: PaymentRequestRevised
+      description: "The amount, the deadline or the bank account differs from what the customer was last asked to pay. The saga does not read this event."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: PaymentRequestRevised
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: PaymentRequestRevised
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - way
+          - amount
+          - revisedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          way:
+            $ref: "#/components/schemas/WayToPay"
+          amount:
+            type: integer
+            format: int64
+            description: "what is left to pay, in minor units; 0 if a paid order no longer lacks money"
+          paymentDueAt:
+            type: string
+            format: date-time
+            description: "absent for a paid order that lacks money, because it has no deadline"
+          code:
+            type: string
+            description: "shown by the customer at the counter, if the order has one"
+          newAccount:
+            title: TransferAccount
+            allOf:
+              - $ref: "#/components/schemas/TransferAccount"
+            description: present only if the bank account has changed
+          revisedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            way: TRANSFER
+            amount: 942000
+            paymentDueAt: "2026-01-02T03:04:05.006007Z"
+            newAccount:
+              bank: Hana
+              number: "987-654"
+              holder: Cellar Ltd
+            revisedAt: "2026-01-02T03:04:05.006007Z"
+        - name: paid
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 9
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            way: AT_PICKUP
+            amount: 39000
+            code: "123456"
+            revisedAt: "2026-01-02T03:04:05.006007Z"
+    OrderUpdated:
+      name: OrderUpdated
+      description: "The order has changed in a way that no other message reports, for example because it was packed or put on hold. It only causes a webhook, and the saga does not read it."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: OrderUpdated
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: OrderUpdated
+        type: object
+        required:
+          - orderId
+          - version
+          - updatedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          updatedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            updatedAt: "2026-01-02T03:04:05.006007Z"
     MoneyRecorded:
       name: MoneyRecorded
       description: "Staff have recorded money that did not go through the payment provider, or have withdrawn such an entry. Amounts are in minor units."
@@ -1099,6 +1223,7 @@ components:
             type: string
             format: date-time
           movedTo:
+            title: OrderId
             allOf:
               - $ref: "#/components/schemas/OrderId"
             description: the new order that this lapsed one's money pays for; else absent
@@ -1121,6 +1246,18 @@ components:
             surplus: 0
             by: Mina
             recordedAt: "2026-01-02T03:04:05.006007Z"
+        - name: moved
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            kind: RECEIVED
+            amount: 900000
+            missing: 0
+            surplus: 0
+            by: Mina
+            recordedAt: "2026-01-02T03:04:05.006007Z"
+            movedTo: "0199a0b0-0000-7000-8000-000000000001"
     PaymentAuthorized:
       name: PaymentAuthorized
       description: "The payment provider authorised the payment, or staff recorded it. The order is paid once the stock is committed."
@@ -1302,6 +1439,37 @@ components:
               termsVersion: "2026-01-01"
               replaces: "0199a0b0-0000-7000-8000-000000000001"
               withdrawalDays: 7
+        - name: again
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            units: 3
+            total: 939000
+            paidAt: "2026-01-02T03:04:05.006007Z"
+            purchase:
+              lines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  title:
+                    en: 샤또 마고 2015
+                  unitPrice: 450000
+                  quantity: 2
+                - productId: "0199a0b0-0000-7000-8000-000000000004"
+                  title:
+                    en: Chablis "Les Clos"
+                  unitPrice: 89000
+                  quantity: 1
+              discount: 50000
+              storeName:
+                en: WineMall Seoul
+                ko: 와인몰 서울
+              storeAddress:
+                en: "1 Sejong-daero, Seoul"
+                ko: 서울시 중구 세종대로 1
+              toAddress: false
+              termsVersion: "2026-01-01"
+              withdrawalDays: 7
+            again: true
     PaymentTimedOut:
       name: PaymentTimedOut
       description: The order was not paid in time. Its stock and coupon have to be released.
@@ -7555,6 +7723,22 @@ components:
           format: int32
           description: units that were for sale at that moment
       description: An order line that could not be reserved.
+    TransferAccount:
+      title: TransferAccount
+      type: object
+      required:
+        - bank
+        - number
+        - holder
+      properties:
+        bank:
+          type: string
+        number:
+          type: string
+          description: the account number or the IBAN
+        holder:
+          type: string
+      description: "The merchant's bank account, as customers are to read it."
     WayToPay:
       title: WayToPay
       type: string

@@ -9683,6 +9683,14 @@ components:
             $ref: "#/components/schemas/Problem"
       description: RFC 9457. Switch on `code`.
   schemas:
+    AboutCustomer:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+      required:
+      - customerId
     AboutMoney:
       type: object
       properties:
@@ -11576,6 +11584,22 @@ components:
       required:
       - customerId
       - figures
+    CustomerWebhook:
+      type: object
+      properties:
+        data:
+          $ref: "#/components/schemas/AboutCustomer"
+        timestamp:
+          type: string
+          format: date-time
+        type:
+          type: string
+          enum:
+          - customer.deleted
+      required:
+      - data
+      - timestamp
+      - type
     DatabaseState:
       type: object
       properties:
@@ -19472,6 +19496,9 @@ components:
       properties:
         active:
           type: boolean
+        failingSince:
+          type: string
+          format: date-time
         id:
           type: string
           format: uuid
@@ -19489,6 +19516,8 @@ components:
           - SECRET_UNREADABLE
         name:
           type: string
+        needsAttention:
+          type: boolean
         pausedUntil:
           type: string
           format: date-time
@@ -19508,12 +19537,14 @@ components:
             - REFUNDS
             - STOCK
             - SALES
+            - CUSTOMERS
         url:
           type: string
       required:
       - active
       - id
       - name
+      - needsAttention
       - pending
       - topics
       - url
@@ -19537,7 +19568,8 @@ components:
             - REFUNDS
             - STOCK
             - SALES
-          maxItems: 5
+            - CUSTOMERS
+          maxItems: 6
           minItems: 1
         url:
           type: string
@@ -19552,6 +19584,8 @@ components:
     WebhookSecret:
       type: object
       properties:
+        endedEarlierSecret:
+          type: boolean
         id:
           type: string
           format: uuid
@@ -19900,6 +19934,43 @@ components:
       scheme: bearer
       type: http
 webhooks:
+  customer:
+    post:
+      operationId: receiveCustomerWebhook
+      parameters:
+      - description: It is the same in each attempt.
+        in: header
+        name: webhook-id
+        required: true
+        schema:
+          type: string
+      - description: The Unix time of this attempt.
+        in: header
+        name: webhook-timestamp
+        required: true
+        schema:
+          type: string
+      - description: See Standard Webhooks.
+        in: header
+        name: webhook-signature
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CustomerWebhook"
+        required: true
+      responses:
+        "204":
+          description: Any status from 200 to 299 confirms the event.
+        "410":
+          description: Turns the endpoint off.
+      security: []
+      summary: An account was deleted
+      tags:
+      - WebhookReceiver
   order:
     post:
       operationId: receiveOrderWebhook

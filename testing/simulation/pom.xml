@@ -27,6 +27,12 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
+      <artifactId>notification-service</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.winemall</groupId>
       <artifactId>order-orchestrator</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -899,6 +899,9 @@ export interface paths {
     };
 }
 export interface webhooks {
+    customer: {
+        post: operations["receiveCustomerWebhook"];
+    };
     order: {
         post: operations["receiveOrderWebhook"];
     };
@@ -920,6 +923,9 @@ export interface webhooks {
 }
 export interface components {
     schemas: {
+        AboutCustomer: {
+            customerId: string;
+        };
         AboutMoney: {
             amount: number;
             orderId: string;
@@ -1468,6 +1474,11 @@ export interface components {
             email?: string;
             figures: components["schemas"]["SalesFigures"];
             name?: string;
+        };
+        CustomerWebhook: {
+            data: components["schemas"]["AboutCustomer"];
+            timestamp: string;
+            type: "customer.deleted";
         };
         DatabaseState: {
             differingClocks: components["schemas"]["ClockOffset"][];
@@ -3722,22 +3733,25 @@ export interface components {
         };
         WebhookEndpoint: {
             active: boolean;
+            failingSince?: string;
             id: string;
             lastResult?: "ACCEPTED" | "REFUSED" | "REDIRECTED" | "GONE" | "BUSY" | "TIMED_OUT" | "UNREACHABLE" | "ADDRESS_NOT_ALLOWED" | "SECRET_UNREADABLE";
             name: string;
+            needsAttention: boolean;
             pausedUntil?: string;
             pending: number;
             previousSecretUntil?: string;
-            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES")[];
+            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS")[];
             url: string;
         };
         WebhookForm: {
             active: boolean;
             name: string;
-            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES")[];
+            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS")[];
             url: string;
         };
         WebhookSecret: {
+            endedEarlierSecret?: boolean;
             id: string;
             secret: string;
         };
@@ -9373,6 +9387,26 @@ export interface operations {
                 };
             };
             default: components["responses"]["Problem"];
+        };
+    };
+    receiveCustomerWebhook: {
+        parameters: {
+            header: {
+                "webhook-id": string;
+                "webhook-timestamp": string;
+                "webhook-signature": string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomerWebhook"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            410: {
+            };
         };
     };
     receiveOrderWebhook: {

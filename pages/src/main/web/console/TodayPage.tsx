@@ -130,6 +130,7 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
     may("allocations") ? apiPath("/api/allocations", { size: 100 }) : undefined,
     pace,
   );
+  const webhooks = useLoaded(may("integrations") ? "/api/webhooks" : undefined, pace);
   const payments = usePaymentFaults();
 
   const items = useMoneyTasks();
@@ -164,8 +165,17 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
     if (wines.some((it) => it.status === "KEPT")) items.push([href, words.kept({ name })]);
   }
   count(mails, `${paths.mails}?status=FAILED`, text.mailsFailed);
+  for (const { id, name, active, needsAttention } of webhooks.data ?? []) {
+    if (!needsAttention) continue;
+    items.push([
+      `/console/webhooks/${id}`,
+      (active ? words.webhookFailing : words.webhookOff)({ name }),
+    ]);
+  }
 
-  const isAway = [returns, shortages, differences, mails, allocations].some((it) => it.isAway);
+  const isAway = [returns, shortages, differences, mails, allocations, webhooks].some(
+    (it) => it.isAway,
+  );
   return (
     <Section title={words.toDecide} span={4}>
       <ul class="decisions">

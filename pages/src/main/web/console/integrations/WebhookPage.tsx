@@ -86,6 +86,7 @@ export function WebhookPage({ id }: { id: string }) {
             action={replaceSecret}
           >
             <p>{words.replaceDetail}</p>
+            {webhook.previousSecretUntil && <p class="notice warning">{words.replaceAgain}</p>}
           </Action>
           <DeleteButton
             name={webhook.name}
@@ -110,6 +111,7 @@ const Facts = ({ of }: { of: Webhook }) => (
       <Fact name={words.toldOf}>{of.topics.map((topic) => words.topics[topic]).join(", ")}</Fact>
       <Fact name={words.states.PENDING}>{number(of.pending)}</Fact>
       {of.lastResult && <Fact name={words.lastResult}>{words.results[of.lastResult]}</Fact>}
+      {of.failingSince && <Fact name={words.failingSince}>{deadline(of.failingSince)}</Fact>}
       {of.active && of.pausedUntil && <Fact name={words.pausedUntil}>{time(of.pausedUntil)}</Fact>}
       {of.previousSecretUntil && (
         <Fact name={words.previousUntil}>{deadline(of.previousSecretUntil)}</Fact>

@@ -7,6 +7,7 @@ import com.winemall.starter.web.Problem;
 public interface NotificationProblem {
 
     Problem WRONG_STATUS = new Problem("WRONG_STATUS", 409, "This mail cannot be sent again now");
+    Problem MAIL_OUTDATED = new Problem("MAIL_OUTDATED", 409, "This mail is no longer true");
     Problem ADDRESS_SUPPRESSED =
             new Problem("ADDRESS_SUPPRESSED", 409, "No mails are sent to this address");
     Problem ALREADY_LIFTED =

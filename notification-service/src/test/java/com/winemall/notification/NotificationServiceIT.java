@@ -601,6 +601,15 @@ class NotificationServiceIT {
                     .containsExactly("orderId", "orderNumber");
             assertThat(text("/api/webhooks")).contains("Books").doesNotContain(secret);
             assertThat(
+                            callAsAdmin(HttpMethod.POST, path + "/secret", "", 200)
+                                    .has("endedEarlierSecret"))
+                    .isFalse();
+            assertThat(
+                            callAsAdmin(HttpMethod.POST, path + "/secret", "", 200)
+                                    .get("endedEarlierSecret")
+                                    .asBoolean())
+                    .isTrue();
+            assertThat(
                             callAsAdmin(
                                             HttpMethod.PUT,
                                             path,
@@ -1274,14 +1283,37 @@ class NotificationServiceIT {
         ORDERS.send(transfer);
         await().until(this::unsentAboutOrder, List.of("DIRECT_PAYMENT_REMINDER 012345")::equals);
         USERS.send(registered("Jane", "en"));
+        assertThat(awaitMail().text()).contains("Pick-up code: 012345");
         OUTCOMES.send(canceled(CancelReason.PAYMENT_TIMEOUT, List.of(), null));
 
         await().until(this::unsentAboutOrder, List::isEmpty);
-        sending.await()
-                .untilAsserted(() ->
-                        assertThat(SES.mailsTo(address))
-                                .hasSize(3)
-                                .anyMatch(it -> it.text().contains("Pick-up code: 012345")));
+        sending.await().untilAsserted(() -> assertThat(SES.mailsTo(address)).hasSize(2));
+    }
+
+    @Test
+    void a_mail_is_shown_as_it_was_sent_until_its_customer_leaves() {
+        USERS.send(registered("Jane", "en"));
+        OUTCOMES.send(completed(order));
+        var path =
+                "/api/notifications/" + awaitListed(order, "SENT").at("/id").asString() + "/text";
+        var later = TestClock.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
+
+        ORDERS.send(new OrderEvent.PaymentExtended(order, 3, later, later));
+        await().until(
+                        () ->
+                                jdbc.sql(
+                                                "select facts ->> 'paymentDueAt' from mail where cause = ? and kind = 'ORDER_ACCEPTED'")
+                                        .param(order.toString())
+                                        .query(String.class)
+                                        .single(),
+                        later.toString()::equals);
+
+        assertThat(get(path).at("/text").asString())
+                .contains("Dear Jane")
+                .isEqualTo(SES.mailsTo(address).getFirst().text());
+        USERS.send(new CustomerLeft(customer, 9, TestClock.now()));
+        await().untilAsserted(() ->
+                assertThat(get(path).at("/text").asString()).doesNotContain("Dear Jane"));
     }
 
     private List<String> unsentAboutOrder() {

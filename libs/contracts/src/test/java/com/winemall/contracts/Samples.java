@@ -41,6 +41,7 @@ import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -1043,6 +1044,24 @@ final class Samples {
                         LocalizedText.of("110 Sejong-daero"),
                         LocalizedText.of("10:00 to 20:00"),
                         AT));
+        add(
+                Topics.ORDER_EVENTS,
+                new OrderEvent.PaymentRequestRevised(
+                        ORDER,
+                        5,
+                        CUSTOMER,
+                        WayToPay.TRANSFER,
+                        942_000,
+                        AT,
+                        null,
+                        new TransferAccount("Hana", "987-654", "Cellar Ltd"),
+                        AT));
+        add(
+                Topics.ORDER_EVENTS,
+                "paid",
+                new OrderEvent.PaymentRequestRevised(
+                        ORDER, 9, CUSTOMER, WayToPay.AT_PICKUP, 39_000, null, "123456", null, AT));
+        add(Topics.ORDER_EVENTS, new OrderEvent.OrderUpdated(ORDER, 7, AT));
         add(
                 Topics.ORDER_EVENTS,
                 "transfer",

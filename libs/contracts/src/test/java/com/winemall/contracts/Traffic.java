@@ -80,7 +80,9 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ShipmentWithdrawn.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about payment, shipment, pick-up and withdrawals.",
+                                    "Sends e-mails about payment, shipment, pick-up and withdrawals, and webhooks.",
+                                    OrderEvent.PaymentRequestRevised.class,
+                                    OrderEvent.OrderUpdated.class,
                                     OrderEvent.StoreMoved.class,
                                     OrderEvent.ReadinessWithdrawn.class,
                                     OrderEvent.WithdrawalRequested.class,

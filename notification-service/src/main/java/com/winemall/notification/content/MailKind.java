@@ -30,6 +30,7 @@ public enum MailKind {
     WISH_NOT_GRANTED(OfferMail.WishNotGranted.class),
     PAYMENT_REMINDER(OrderMail.PaymentReminder.class),
     PAYMENT_INSTRUCTIONS(OrderMail.PaymentInstructions.class),
+    PAYMENT_REQUEST_REVISED(OrderMail.PaymentRequestRevised.class),
     DIRECT_PAYMENT_REMINDER(OrderMail.DirectPaymentReminder.class),
     MONEY_RECORDED(OrderMail.MoneyRecorded.class),
     ORDER_PAID(OrderMail.OrderPaid.class),
@@ -57,6 +58,7 @@ public enum MailKind {
     CONSENT_RENEWAL(AccountMail.ConsentRenewal.class),
     TEST_MAIL(StaffMail.TestMail.class),
     SECURITY_NOTICE(StaffMail.SecurityNotice.class),
+    WEBHOOK_FAILING(StaffMail.WebhookFailing.class),
     DEAD_LETTERS(StaffMail.DeadLetters.class),
     NEW_ORDER(StaffMail.NewOrder.class),
     REFUND_FAILED(StaffMail.RefundFailed.class),
@@ -96,6 +98,7 @@ public enum MailKind {
     public static final Set<MailKind> ALWAYS_SENT =
             Set.of(
                     SECURITY_NOTICE,
+                    WEBHOOK_FAILING,
                     MONEY_RECORDED,
                     ORDER_PAID,
                     ORDER_REFUNDED,

@@ -7,6 +7,8 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.order.TransferAccount;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,6 +140,35 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable LocalizedText storeAddress,
             @Nullable LocalizedText storeHours)
             implements OrderMail {}
+
+    /// Replaces all earlier requests to pay an order.
+    ///
+    /// @param amount absent if nothing is left to pay
+    /// @param paymentDueAt absent for a paid order that lacks money
+    /// @param code to show at the counter, if the order has one
+    /// @param newAccount present if the account has changed. It takes the place of that in the
+    ///   settings, whose copy in this service may still be the old one.
+    record PaymentRequestRevised(
+            OrderId orderId,
+            WayToPay way,
+            @Nullable Amount amount,
+            @Nullable Instant paymentDueAt,
+            @Nullable String code,
+            @Nullable TransferAccount newAccount)
+            implements OrderMail {
+
+        public boolean isOnline() {
+            return way == WayToPay.PROVIDER;
+        }
+
+        public boolean isByTransfer() {
+            return way == WayToPay.TRANSFER;
+        }
+
+        public boolean isAtPickup() {
+            return way == WayToPay.AT_PICKUP;
+        }
+    }
 
     /// It names neither the amount nor the store, because they can change while the reminder waits.
     ///

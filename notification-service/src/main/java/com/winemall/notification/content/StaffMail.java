@@ -8,6 +8,7 @@ import com.winemall.contracts.SecurityChange;
 import com.winemall.tokens.Role;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Mails to the merchant and to the shop's staff.
@@ -93,6 +94,15 @@ public sealed interface StaffMail extends MailContent {
             roles = List.copyOf(roles);
         }
     }
+
+    /// Tells an administrator that another program no longer gets its webhooks.
+    ///
+    /// @param host of the URL, whose path may be a secret
+    /// @param turnedOff whether the program has answered 410; otherwise the shop keeps trying
+    /// @param since the first of the calls that have failed in a row
+    record WebhookFailing(
+            UUID webhookId, String program, String host, boolean turnedOff, Instant since)
+            implements StaffMail {}
 
     /// Shows an administrator that mails arrive, and how they look.
     record TestMail() implements StaffMail {}

@@ -14,6 +14,7 @@ import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.Reminders;
 import com.winemall.notification.restock.RestockSubscriptions;
+import com.winemall.notification.webhook.CustomerWebhooks;
 import com.winemall.starter.idempotency.Leftovers;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Duration;
@@ -38,6 +39,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final Mails mails;
     private final MailRetention retention;
     private final MailLocks locks;
+    private final CustomerWebhooks webhooks;
 
     CustomerEventListener(
             CustomerCopies customers,
@@ -46,7 +48,8 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             Leftovers leftovers,
             Mails mails,
             MailRetention retention,
-            MailLocks locks) {
+            MailLocks locks,
+            CustomerWebhooks webhooks) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;
@@ -55,14 +58,17 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         this.mails = mails;
         this.retention = retention;
         this.locks = locks;
+        this.webhooks = webhooks;
     }
 
     @Override
     protected void handle(List<UserEvent> events) {
-        if (only(UserEvent.CustomerLeft.class, events).isEmpty()) {
+        var left = only(UserEvent.CustomerLeft.class, events);
+        if (left.isEmpty()) {
             locks.lock(MailLocks.Group.CUSTOMERS);
         } else {
             locks.lockAll();
+            webhooks.store(left);
         }
         Map<CustomerId, CustomerCopy> newest = new HashMap<>();
         events.stream()

@@ -10,7 +10,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
-import com.winemall.notification.staff.SecurityNotices;
+import com.winemall.notification.staff.AdministratorNotices;
 import com.winemall.settings.Languages;
 import com.winemall.tokens.Role;
 import java.util.List;
@@ -23,12 +23,12 @@ import org.springframework.stereotype.Component;
 @Component
 class LinkListener extends MailListener<LinkRequest> {
 
-    private final SecurityNotices notices;
+    private final AdministratorNotices notices;
     private final Mails mails;
     private final CustomerCopies customers;
 
     LinkListener(
-            SecurityNotices notices,
+            AdministratorNotices notices,
             Mails mails,
             CustomerCopies customers,
             MailRetention retention) {

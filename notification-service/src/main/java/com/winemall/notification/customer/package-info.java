@@ -1,6 +1,7 @@
 /// Names, addresses, languages, groups and consents of customers, copied from user-service's
 /// events.
-@ApplicationModule(allowedDependencies = {"content", "mail", "reminder", "restock", "staff"})
+@ApplicationModule(
+        allowedDependencies = {"content", "mail", "reminder", "restock", "staff", "webhook"})
 @NullMarked
 package com.winemall.notification.customer;
 

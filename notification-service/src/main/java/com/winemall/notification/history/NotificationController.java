@@ -83,6 +83,9 @@ class NotificationController {
     @GetMapping("/{id}/text")
     MailText text(@PathVariable UUID id) {
         var mail = queries.content(new MailId(id)).orElseThrow(() -> notFound(id));
+        if (mail.sentText() != null) {
+            return new MailText(mail.sentText());
+        }
         var language =
                 mail.language() == null
                         ? settings.staffLanguageIn(shop.get())
@@ -96,6 +99,11 @@ class NotificationController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     MailSummary resend(@PathVariable UUID id, Caller caller) {
         var mailId = new MailId(id);
+        if (queries.isOutdated(mailId)) {
+            throw new ProblemException(
+                    NotificationProblem.MAIL_OUTDATED,
+                    "A later mail has replaced this one; send that one again instead");
+        }
         boolean due = resends.resend(mailId, caller.name());
         var mail = queries.find(mailId).orElseThrow(() -> notFound(id));
         if (due) {

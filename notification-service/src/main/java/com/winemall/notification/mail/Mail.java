@@ -57,7 +57,7 @@ public record Mail(
         }
 
         /// Returns when a customer who went to the provider's page counts as having walked away.
-        static Instant afterProvider(Instant openedAt, Instant deadline) {
+        public static Instant afterProvider(Instant openedAt, Instant deadline) {
             return after(AT_PROVIDER, openedAt, deadline);
         }
 

@@ -85,7 +85,8 @@ public class MailQueries {
     public Optional<StoredContent> content(MailId id) {
         return jdbc.sql(
                         """
-                        select m.kind, m.facts as json, c.name, coalesce(m.language, c.locale) as language
+                        select m.kind, m.facts as json, c.name, coalesce(m.language, c.locale) as language,
+                               nullif(m.sent_text, '') as sent_text
                         from mail m
                         left join customer c on c.id = m.customer_id
                         where m.id = :id and m.kind = any(:kinds::text[])
@@ -94,6 +95,16 @@ public class MailQueries {
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .query(StoredContent.class)
                 .optional();
+    }
+
+    /// Returns whether a later mail has made this one untrue.
+    public boolean isOutdated(MailId id) {
+        return jdbc.sql(
+                        "select exists (select from mail earlier, mail later where earlier.id = :id and %s)"
+                                .formatted(OutdatedMails.LATER_OUTDATES_EARLIER))
+                .param("id", id.value())
+                .query(Boolean.class)
+                .single();
     }
 
     public boolean isSuppressed(MailId id) {
@@ -273,8 +284,13 @@ public class MailQueries {
     /// @param json of a [MailContent]
     /// @param name of the recipient; absent for staff
     /// @param language absent for mails to staff that were not tried yet
+    /// @param sentText present for a mail about an order that was sent, until its customer leaves
     public record StoredContent(
-            MailKind kind, String json, @Nullable String name, @Nullable String language) {}
+            MailKind kind,
+            String json,
+            @Nullable String name,
+            @Nullable String language,
+            @Nullable String sentText) {}
 
     /// @param oldestAge time since the oldest mail was due for the first time. Mails beyond a
     ///   customer's share are left out, so that one customer cannot raise an alert

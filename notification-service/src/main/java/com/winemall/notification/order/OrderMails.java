@@ -65,6 +65,8 @@ final class OrderMails {
                                     it.paidAt(),
                                     contract(it.purchase())));
             case OrderEvent.WayToPayChosen it -> new ToCustomer(it.customerId(), instructions(it));
+            case OrderEvent.PaymentRequestRevised it ->
+                    new ToCustomer(it.customerId(), revised(it));
             case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
             case OrderEvent.OrderRefunded it ->
                     new ToCustomer(
@@ -140,6 +142,7 @@ final class OrderMails {
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,
+                    OrderEvent.OrderUpdated _,
                     OrderEvent.PaymentChargedBack _ ->
                     null;
         };
@@ -188,6 +191,7 @@ final class OrderMails {
                         || event instanceof OrderEvent.WithdrawalRequested
                         || event instanceof OrderEvent.WithdrawalEnded
                         || event instanceof OrderEvent.WayToPayChosen
+                        || event instanceof OrderEvent.PaymentRequestRevised
                         || event instanceof OrderEvent.MoneyRecorded
                         || (event instanceof OrderEvent.OrderPaid paid && paid.again() != null)
                         || event instanceof OrderEvent.OrderRefunded
@@ -241,6 +245,8 @@ final class OrderMails {
                     OrderEvent.PaymentDisputed _,
                     OrderEvent.WayToPayChosen _,
                     OrderEvent.MoneyRecorded _,
+                    OrderEvent.PaymentRequestRevised _,
+                    OrderEvent.OrderUpdated _,
                     OrderEvent.PaymentChargedBack _ ->
                     false;
         };
@@ -272,6 +278,16 @@ final class OrderMails {
                 choice.storeName(),
                 choice.storeAddress(),
                 choice.storeHours());
+    }
+
+    private static MailContent revised(OrderEvent.PaymentRequestRevised request) {
+        return new OrderMail.PaymentRequestRevised(
+                request.orderId(),
+                request.way(),
+                request.amount() > 0 ? new Amount(request.amount()) : null,
+                request.paymentDueAt(),
+                request.code(),
+                request.newAccount());
     }
 
     /// The expected amount needs no mail of its own, because the contract confirms it.

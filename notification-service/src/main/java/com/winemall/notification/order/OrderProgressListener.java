@@ -6,6 +6,7 @@ import java.util.Set;
 import com.winemall.audit.order.RestatedEvent;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Mails about orders that are paid, sent, collected or refunded, and to the merchant about
@@ -220,11 +222,22 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                         cause,
                                         new Mail.Source(SOURCE, event.version()),
                                         new Addressee.Customer(found.customer()),
-                                        found.content()))
+                                        found.content(),
+                                        scheduleOf(event)))
                         .stream();
         return event instanceof OrderEvent.OrderReady ready
                 ? Stream.concat(progress, reminder(ready))
                 : progress;
+    }
+
+    /// A customer who pays online has often changed the order in its checkout, and is about to pay.
+    private Mail.@Nullable Schedule scheduleOf(OrderEvent event) {
+        return event instanceof OrderEvent.PaymentRequestRevised it
+                        && it.way() == WayToPay.PROVIDER
+                        && it.paymentDueAt() != null
+                ? new Mail.Schedule(
+                        Mail.Schedule.afterProvider(clock.instant(), it.paymentDueAt()), null)
+                : null;
     }
 
     /// An address is not told of orders that were paid before it was added.

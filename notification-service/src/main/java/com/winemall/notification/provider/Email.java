@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param to a single address
 /// @param unsubscribe target of a one-click unsubscribe (RFC 8058)
+/// @param textForStaff the text without its secrets, to be stored; absent unless the mail is about
+///   an order
 public record Email(
         MailId mail,
         MailKind kind,
@@ -19,7 +21,8 @@ public record Email(
         String subject,
         String text,
         String html,
-        @Nullable URI unsubscribe) {
+        @Nullable URI unsubscribe,
+        @Nullable String textForStaff) {
 
     private static final int REASON_LENGTH_MAX = 500;
 

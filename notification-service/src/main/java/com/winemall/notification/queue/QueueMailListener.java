@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 /// are served get a mail about their order instead.
 ///
 /// The message about a place in a queue is held back during a rush, so it can arrive after the
-/// queue has ended or the sale was cancelled. `MailClaims` withdraws such a mail, and relies on the
+/// queue has ended or the sale was cancelled. `OutdatedMails` finds such a mail, and relies on the
 /// format of its cause to do so.
 @Component
 class QueueMailListener extends MailListener<QueueEvent> {

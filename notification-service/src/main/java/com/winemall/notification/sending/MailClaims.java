@@ -13,6 +13,7 @@ import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.OrderReminders;
+import com.winemall.notification.mail.OutdatedMails;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
@@ -38,37 +39,6 @@ class MailClaims {
     /// Claims are made every 250 ms (see [MailSender]). Slots are assigned far enough ahead to last
     /// until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
-
-    /// The kinds that tell a customer whether and where to collect an order, as an SQL list.
-    private static final String BEFORE_PICKUP =
-            "'ORDER_READY', 'READINESS_WITHDRAWN', 'STORE_MOVED'";
-
-    /// The SQL condition that the mail `later` makes the mail `earlier` obsolete. The end of a
-    /// queue outdates the mail about a place in it, a sale cancellation outdates the mails about
-    /// that sale, and a hand-over outdates the mails about how to collect that order.
-    ///
-    /// The causes of these mails begin with the id of the sale, campaign or order. A customer whom
-    /// the queue of a release has passed over can join it again, so that end outdates only the mail
-    /// with the same cause. The queue of a campaign ends for good.
-    private static final String LATER_OUTDATES_EARLIER =
-            """
-            later.customer_id = earlier.customer_id
-            and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
-            and case later.kind
-                    when 'EVENT_CALLED_OFF'
-                    then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
-                                          'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED', 'BALLOT_LOST',
-                                          'BALLOT_ENTERED', 'BALLOT_LISTED')
-                         and later.facts ->> 'othersStay' is distinct from 'true'
-                    when 'QUEUE_CLOSED'
-                    then earlier.kind = 'QUEUE_JOINED'
-                         and (later.cause = earlier.cause or later.facts ->> 'forCoupon' = 'true')
-                    when 'ORDER_COLLECTED'
-                    then earlier.kind in (%s)
-                    else false
-                end
-            """
-                    .formatted(BEFORE_PICKUP);
 
     private static final String SKIP_LOCKED = "skip locked";
     private static final String WAIT_IF_LOCKED = "";
@@ -171,7 +141,7 @@ class MailClaims {
                               and m.priority in (%2$s) and m.due_at <= greatest(:now, now())
                               and m.due_at <= case m.status when 'SENDING' then now() else :now end
                               and m.kind = any(:kinds::text[])
-                              and (m.kind not in ('EVENT_CALLED_OFF', 'QUEUE_CLOSED', 'ORDER_COLLECTED')
+                              and (m.kind not in (%6$s)
                                    or not exists (select 1
                                                   from mail earlier, mail later
                                                   where later.id = m.id
@@ -202,11 +172,12 @@ class MailClaims {
                         where status = 'SENDING'
                         """
                                 .formatted(
-                                        LATER_OUTDATES_EARLIER,
+                                        OutdatedMails.LATER_OUTDATES_EARLIER,
                                         MailPriority.RANKS,
                                         MailRetention.WITHOUT_ADDRESS,
                                         OrderReminders.isSettled("m", "m.sent_count"),
-                                        BEFORE_PICKUP))
+                                        OutdatedMails.CHECKED_KINDS,
+                                        OutdatedMails.WAITING_KINDS))
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
                 .param("offers", texts(MailKind.OFFERS, kind -> kind))
@@ -314,6 +285,9 @@ class MailClaims {
                             due_at = :now + done.retry_in * interval '1 millisecond',
                             language = done.language,
                             subject = coalesce(done.subject, m.subject),
+                            sent_text = case when done.status in ('SENT', 'IN_DOUBT')
+                                                  and m.sent_text is distinct from ''
+                                             then done.text else m.sent_text end,
                             last_error = coalesce(done.error, m.last_error),
                             message_id = coalesce(done.message_id, m.message_id),
                             sent_count = m.sent_count
@@ -321,9 +295,9 @@ class MailClaims {
                             sent_at = case when done.status = 'SENT' then :now else m.sent_at end
                         from unnest(:ids::uuid[], :claims::uuid[], :statuses::text[],
                                     :languages::text[], :subjects::text[], :errors::text[],
-                                    :messages::text[], :retries::bigint[])
-                             as done (id, claim, status, language, subject, error, message_id,
-                                      retry_in)
+                                    :messages::text[], :retries::bigint[], :texts::text[])
+                             as done (id, claim, status, language, subject, error, message_id, retry_in,
+                                     text)
                         join locked using (id)
                         where m.id = done.id and m.claim = done.claim
                         returning m.id
@@ -335,6 +309,7 @@ class MailClaims {
                 .param("statuses", texts(attempts, Attempt::status))
                 .param("languages", texts(attempts, it -> it.mail().recipient().language().code()))
                 .param("subjects", texts(attempts, Attempt::subject))
+                .param("texts", texts(attempts, Attempt::text))
                 .param("errors", texts(attempts, Attempt::error))
                 .param("messages", texts(attempts, Attempt::messageId))
                 .param("retries", longs(attempts, attempt -> attempt.retryIn().toMillis()))
@@ -369,9 +344,14 @@ class MailClaims {
     /// A finished attempt to send a mail.
     ///
     /// @param subject absent if the mail could not be rendered
+    /// @param text for staff to read; absent unless the mail is about an order
     /// @param retryIn the delay until the next attempt; used only if the mail was postponed
     record Attempt(
-            ClaimedMail mail, @Nullable String subject, SendResult result, Duration retryIn) {
+            ClaimedMail mail,
+            @Nullable String subject,
+            @Nullable String text,
+            SendResult result,
+            Duration retryIn) {
 
         MailStatus status() {
             return switch (result) {

@@ -108,7 +108,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         if (email == null) {
             finish(mail, null, new SendResult.Failed("could not be rendered"));
         } else if (starts.commit(mail) || mails.startSendingAlone(mail)) {
-            finish(mail, email.subject(), metrics.timed(() -> gateway.send(email)));
+            finish(mail, email, metrics.timed(() -> gateway.send(email)));
         } else {
             logged(mail, Level.WARN)
                     .log("mail claim expired before sending, or mail was withdrawn");
@@ -126,8 +126,8 @@ class MailSender extends LeasedCalls<ClaimedMail> {
 
     /// Stores the result, and retries while the database is down. That is safe until the lease
     /// ends, because no other instance can claim the mail before then.
-    private void finish(ClaimedMail mail, @Nullable String subject, SendResult result) {
-        var attempt = attempt(mail, subject, result);
+    private void finish(ClaimedMail mail, @Nullable Email email, SendResult result) {
+        var attempt = attempt(mail, email, result);
         try {
             if (!retries.<Boolean>execute(() -> store(attempt))) {
                 logged(mail, Level.WARN).log("mail result ignored: claimed by another instance");
@@ -166,18 +166,20 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         return results.commit(attempt) || mails.finishAlone(attempt);
     }
 
-    private Attempt attempt(ClaimedMail mail, @Nullable String subject, SendResult result) {
+    private Attempt attempt(ClaimedMail mail, @Nullable Email email, SendResult result) {
+        var subject = email == null ? null : email.subject();
+        var text = email == null ? null : email.textForStaff();
         if (!(result instanceof SendResult.Postponed(var reason))) {
-            return new Attempt(mail, subject, result, Duration.ZERO);
+            return new Attempt(mail, subject, text, result, Duration.ZERO);
         }
         if (mail.attempts() >= backoff.attemptsMax()) {
             var failed =
                     new SendResult.Failed(
                             "failed after %d attempts: %s".formatted(mail.attempts(), reason));
-            return new Attempt(mail, subject, failed, Duration.ZERO);
+            return new Attempt(mail, subject, text, failed, Duration.ZERO);
         }
         var retryIn = backoff.after(mail.attempts(), ThreadLocalRandom.current().nextDouble());
-        return new Attempt(mail, subject, result, retryIn);
+        return new Attempt(mail, subject, text, result, retryIn);
     }
 
     private static LoggingEventBuilder logged(ClaimedMail mail, Level level) {

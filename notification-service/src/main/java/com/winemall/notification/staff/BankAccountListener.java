@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 @Component
 class BankAccountListener extends MailListener<SettingsChanged> {
 
-    private final SecurityNotices notices;
+    private final AdministratorNotices notices;
 
-    BankAccountListener(SecurityNotices notices, MailRetention retention) {
+    BankAccountListener(AdministratorNotices notices, MailRetention retention) {
         super(Topics.ORDER_SETTINGS, "bank-account", retention);
         this.notices = notices;
     }

@@ -89,13 +89,16 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 rendered.subject(),
                 rendered.text(),
                 rendered.html(),
-                unsubscribe);
+                unsubscribe,
+                mail.kind().isAboutOrder()
+                        ? read(mail.kind(), mail.content(), name, recipient.language())
+                        : null);
     }
 
     @Override
     public String read(MailKind kind, String content, @Nullable String name, Language language) {
         var masked = (ObjectNode) json.readTree(content);
-        SECRETS.stream().filter(masked::has).forEach(secret -> masked.put(secret, MASK));
+        SECRETS.stream().filter(masked::hasNonNull).forEach(secret -> masked.put(secret, MASK));
         return render(
                         kind,
                         language,

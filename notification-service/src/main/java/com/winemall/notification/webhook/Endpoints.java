@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.notification.content.StaffMail.WebhookFailing;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.SealedSecrets;
 import com.winemall.starter.secret.Secret;
@@ -13,9 +14,11 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -31,6 +34,13 @@ class Endpoints {
 
     /// For so long after a new secret was made, the previous one signs as well.
     static final Duration OVERLAP = Duration.ofDays(1);
+
+    /// Administrators are told of an endpoint that has failed for so long. A restart or an update
+    /// of the other program takes less.
+    static final Duration REPORTED_AFTER = Duration.ofHours(2);
+
+    /// An endpoint that refuses one event and accepts the others begins to fail again and again.
+    private static final Duration BETWEEN_REPORTS = Duration.ofDays(1);
 
     private static final Duration REMEMBERED = Duration.ofSeconds(1);
 
@@ -81,13 +91,15 @@ class Endpoints {
                 == 1;
     }
 
+    /// Staff who save an endpoint have seen that it fails, so it no longer needs attention.
     void change(UUID id, WebhookForm form) {
         with(
                         id,
                         form,
                         """
                         update webhook_endpoint
-                        set name = :name, url = :url, topics = :topics::text[], active = :active
+                        set name = :name, url = :url, topics = :topics::text[], active = :active,
+                            failing_since = null, last_result = nullif(last_result, 'GONE')
                         where id = :id
                         """)
                 .update();
@@ -152,7 +164,10 @@ class Endpoints {
     List<WebhookEndpoint> all() {
         return jdbc.sql(
                         """
-                        select id, name, url, topics, active, last_result,
+                        select id, name, url, topics, active, last_result, failing_since,
+                               coalesce(case when active then failing_since <= :failedLongAgo
+                                             else last_result = 'GONE' end,
+                                        false) as needs_attention,
                                case when paused_until > :now then paused_until end as paused_until,
                                case when previous_until > :now then previous_until end as previous_until,
                                (select count(*) from webhook_delivery d
@@ -161,6 +176,7 @@ class Endpoints {
                         order by id
                         """)
                 .param("now", utc(clock.instant()))
+                .param("failedLongAgo", utc(clock.instant().minus(REPORTED_AFTER)))
                 .query((row, _) -> endpoint(row))
                 .list();
     }
@@ -178,7 +194,9 @@ class Endpoints {
                 row.getLong("pending"),
                 result == null ? null : Attempt.Result.valueOf(result),
                 instantOrNull(row, "paused_until"),
-                instantOrNull(row, "previous_until"));
+                instantOrNull(row, "previous_until"),
+                instantOrNull(row, "failing_since"),
+                row.getBoolean("needs_attention"));
     }
 
     /// Leases endpoints that have due deliveries and do not pause.
@@ -228,16 +246,47 @@ class Endpoints {
                         """
                         update webhook_endpoint
                         set last_result = :result, failures = :failures, paused_until = :pausedUntil,
-                            active = active and :result <> 'GONE'
+                            active = active and :result <> 'GONE',
+                            failing_since = case when :result <> 'ACCEPTED'
+                                                 then coalesce(failing_since, :now) end
                         where id = :id and url = :url
                         """)
                 .param("id", endpoint.id())
                 .param("url", endpoint.url().toString())
                 .param("result", result.name())
                 .param("failures", failures)
+                .param("now", utc(clock.instant()))
                 .param("pausedUntil", utc(pausedUntil))
                 .update();
         release(endpoint);
+    }
+
+    /// Returns the notice about an endpoint whose call has just failed, if one is due, and notes
+    /// that it was made. An outage gets one notice, and another one if it turns the endpoint off.
+    Optional<WebhookFailing> report(Leased endpoint) {
+        var now = clock.instant();
+        return jdbc.sql(
+                        """
+                        update webhook_endpoint
+                        set reported_at = :now
+                        where id = :id and failing_since is not null
+                          and (last_result = 'GONE'
+                               or failing_since <= :failedLongAgo
+                                  and reported_at < least(failing_since, :reportedLongAgo))
+                        returning name, active, failing_since
+                        """)
+                .param("id", endpoint.id())
+                .param("now", utc(now))
+                .param("failedLongAgo", utc(now.minus(REPORTED_AFTER)))
+                .param("reportedLongAgo", utc(now.minus(BETWEEN_REPORTS)))
+                .query((row, _) ->
+                        new WebhookFailing(
+                                endpoint.id(),
+                                row.getString("name"),
+                                endpoint.url().getHost(),
+                                !row.getBoolean("active"),
+                                row.getObject("failing_since", OffsetDateTime.class).toInstant()))
+                .optional();
     }
 
     void release(Leased endpoint) {

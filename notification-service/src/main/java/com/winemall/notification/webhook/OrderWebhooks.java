@@ -44,7 +44,7 @@ public class OrderWebhooks {
         }
     }
 
-    private static @Nullable WebhookEvent of(OrderOutcome outcome, Instant at) {
+    static @Nullable WebhookEvent of(OrderOutcome outcome, Instant at) {
         var cause = new Cause(outcome.orderId(), outcome.version(), at);
         return switch (outcome) {
             // The message is repeated for each new position in the queue, and only the first one
@@ -57,7 +57,7 @@ public class OrderWebhooks {
         };
     }
 
-    private static @Nullable WebhookEvent of(OrderEvent event, Instant at) {
+    static @Nullable WebhookEvent of(OrderEvent event, Instant at) {
         var cause = new Cause(event.orderId(), event.version(), at);
         return switch (event) {
             case OrderEvent.OrderReady it ->
@@ -74,7 +74,9 @@ public class OrderWebhooks {
             case OrderEvent.OrderRefunded it ->
                     cause.money(WebhookType.REFUND_COMPLETED, it.amount());
             case OrderEvent.RefundFailed it -> cause.money(WebhookType.REFUND_FAILED, it.amount());
-            case OrderEvent.PaymentExtended _,
+            case OrderEvent.OrderUpdated _,
+                    OrderEvent.PaymentRequestRevised _,
+                    OrderEvent.PaymentExtended _,
                     OrderEvent.WayToPayChosen _,
                     OrderEvent.MoneyRecorded _,
                     OrderEvent.OrderReduced _,

@@ -59,6 +59,12 @@ public class WebhookDescriptions implements OpenApiCustomizer {
                 "A release or an allocation has changed");
         add(
                 document,
+                "Customer",
+                WebhookTopic.CUSTOMERS,
+                WebhookEvent.AboutCustomer.class,
+                "An account was deleted");
+        add(
+                document,
                 "Test",
                 null,
                 WebhookEvent.AboutTest.class,

@@ -3,7 +3,7 @@ package com.winemall.notification.webhook;
 import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.StaffMail.SecurityNotice;
-import com.winemall.notification.staff.SecurityNotices;
+import com.winemall.notification.staff.AdministratorNotices;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
@@ -40,7 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/webhooks")
 class WebhookEndpointController {
 
-    private final SecurityNotices notices;
+    private final AdministratorNotices notices;
     private final Clock clock;
     private final Endpoints endpoints;
     private final Deliveries deliveries;
@@ -49,7 +49,7 @@ class WebhookEndpointController {
     private final FreshIds ids;
 
     WebhookEndpointController(
-            SecurityNotices notices,
+            AdministratorNotices notices,
             Clock clock,
             Endpoints endpoints,
             Deliveries deliveries,
@@ -98,7 +98,7 @@ class WebhookEndpointController {
             tellAdministrators(SecurityChange.WEBHOOK_ADDED, id, caller);
         });
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook added");
-        return new WebhookSecret(id, secret);
+        return new WebhookSecret(id, secret, null);
     }
 
     @Operation(summary = "Change an endpoint of webhooks, or turn it on or off")
@@ -126,20 +126,22 @@ class WebhookEndpointController {
         SecurityLog.about(caller.id()).addKeyValue("webhookId", id).log("webhook deleted");
     }
 
+    /// Only two secrets sign, so a second call within a day ends the oldest one at once.
     @Operation(summary = "Make a new secret; the previous one signs as well for a day")
     @PostMapping("/{id}/secret")
     WebhookSecret replaceSecret(@PathVariable UUID id, Caller caller) {
         StepUpRequired.check(clock.instant());
+        boolean endsEarlierSecret = find(id).previousSecretUntil() != null;
         var secret = WebhookSignatures.newSecret();
         transaction.executeWithoutResult(_ -> {
-            endpoints.replaceSecret(find(id).id(), secret);
+            endpoints.replaceSecret(id, secret);
             tellAdministrators(SecurityChange.WEBHOOK_SECRET_REPLACED, id, caller);
         });
         endpoints.resume(id);
         SecurityLog.about(caller.id())
                 .addKeyValue("webhookId", id)
                 .log("secret of a webhook replaced");
-        return new WebhookSecret(id, secret);
+        return new WebhookSecret(id, secret, endsEarlierSecret ? true : null);
     }
 
     @Operation(summary = "Send a test event to an endpoint")
@@ -207,5 +209,7 @@ class WebhookEndpointController {
     }
 
     /// @param id of the endpoint
-    record WebhookSecret(UUID id, Secret secret) {}
+    /// @param endedEarlierSecret true if the secret before the previous one was still signing, and
+    ///   has stopped now; else absent
+    record WebhookSecret(UUID id, Secret secret, @Nullable Boolean endedEarlierSecret) {}
 }

@@ -18,5 +18,7 @@ record WebhookEvent(UUID id, WebhookType type, Instant at, Record subject) {
     /// @param amount in the minor unit of the shop's currency
     record AboutMoney(UUID orderId, String orderNumber, long amount) {}
 
+    record AboutCustomer(UUID customerId) {}
+
     record AboutTest(UUID webhookId) {}
 }

@@ -2,6 +2,7 @@ package com.winemall.notification.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.notification.staff.AdministratorNotices;
 import com.winemall.starter.secret.WebhookSignatures;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Sends the stored events. It leases an endpoint, not a delivery, so each endpoint has one call at
 /// a time and never waits for another one. The first failure ends an endpoint's turn, so a dead one
@@ -39,13 +41,23 @@ class WebhookSender extends LeasedCalls<Endpoints.Leased> {
     private final Endpoints endpoints;
     private final Deliveries deliveries;
     private final WebhookClient client;
+    private final AdministratorNotices notices;
+    private final TransactionOperations transaction;
     private final Clock clock;
 
-    WebhookSender(Endpoints endpoints, Deliveries deliveries, WebhookClient client, Clock clock) {
+    WebhookSender(
+            Endpoints endpoints,
+            Deliveries deliveries,
+            WebhookClient client,
+            AdministratorNotices notices,
+            TransactionOperations transaction,
+            Clock clock) {
         super("webhooks", Endpoints.MAX, LEASE, clock);
         this.endpoints = endpoints;
         this.deliveries = deliveries;
         this.client = client;
+        this.notices = notices;
+        this.transaction = transaction;
         this.clock = clock;
     }
 
@@ -94,7 +106,10 @@ class WebhookSender extends LeasedCalls<Endpoints.Leased> {
                 result == Attempt.Result.REFUSED
                         ? Instant.EPOCH
                         : retryAt(earlierFailures, ENDPOINT_DELAY_MAX);
-        endpoints.release(endpoint, result, earlierFailures + 1, until);
+        transaction.executeWithoutResult(_ -> {
+            endpoints.release(endpoint, result, earlierFailures + 1, until);
+            endpoints.report(endpoint).ifPresent(notices::add);
+        });
         if (earlierFailures == 0 || result == Attempt.Result.GONE) {
             log.atWarn()
                     .addKeyValue("webhookId", endpoint.id())

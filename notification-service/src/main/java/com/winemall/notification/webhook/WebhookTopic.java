@@ -6,5 +6,6 @@ enum WebhookTopic {
     PAYMENTS,
     REFUNDS,
     STOCK,
-    SALES
+    SALES,
+    CUSTOMERS
 }

@@ -20,6 +20,7 @@ enum WebhookType {
     REFUND_FAILED(WebhookTopic.REFUNDS),
     STOCK_CHANGED(WebhookTopic.STOCK),
     SALE_CHANGED(WebhookTopic.SALES),
+    CUSTOMER_DELETED(WebhookTopic.CUSTOMERS),
     WEBHOOK_TEST(null);
 
     /// Absent for the test, which each endpoint can get.

@@ -33,7 +33,15 @@ public final class MailDatabase {
         var dataSource = new HikariDataSource(config);
         Flyway.configure()
                 .dataSource(dataSource)
+                .locations("classpath:db/starter")
+                .table("starter_history")
+                .load()
+                .migrate();
+        Flyway.configure()
+                .dataSource(dataSource)
                 .locations("classpath:db/migration")
+                .baselineOnMigrate(true)
+                .baselineVersion("0")
                 .load()
                 .migrate();
         jdbc = JdbcClient.create(dataSource);

@@ -350,7 +350,8 @@ class MailSenderIT {
         var delay = Duration.ofMinutes(2);
         database.write(mails(1));
         var first = claim(settings, 1).getFirst();
-        var postponed = new Attempt(first, "subject", new SendResult.Postponed("throttled"), delay);
+        var postponed =
+                new Attempt(first, "subject", null, new SendResult.Postponed("throttled"), delay);
         TestSender.claims(database, settings).finish(List.of(postponed));
         assertThat(claim(settings, 1)).isEmpty();
 
@@ -627,7 +628,7 @@ class MailSenderIT {
     }
 
     private static Attempt attempt(ClaimedMail mail, SendResult result) {
-        return new Attempt(mail, "subject", result, Duration.ZERO);
+        return new Attempt(mail, "subject", null, result, Duration.ZERO);
     }
 
     private static Map<MailId, Long> timesSent(TestEmailGateway... offices) {

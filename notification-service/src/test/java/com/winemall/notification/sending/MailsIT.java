@@ -499,7 +499,7 @@ class MailsIT {
     }
 
     private static MailClaims.Attempt attempt(ClaimedMail mail, SendResult result) {
-        return new MailClaims.Attempt(mail, "subject", result, Duration.ZERO);
+        return new MailClaims.Attempt(mail, "subject", null, result, Duration.ZERO);
     }
 
     private List<String> causes() {

@@ -6,10 +6,12 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WayToPay;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailDatabase;
@@ -24,7 +26,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The mails about a queue or a pick-up never reach a customer in an order that misleads.
+/// The mails about a queue, a payment or a pick-up never reach a customer in an order that
+/// misleads.
 @NeedsBackends
 class OutdatedMailsIT {
 
@@ -161,6 +164,68 @@ class OutdatedMailsIT {
         assertThat(claim()).extracting(ClaimedMail::id).containsExactly(collected.id());
     }
 
+    @Test
+    void only_the_newest_request_to_pay_is_sent() {
+        var newest = request(5);
+        database.write(List.of(newest));
+        database.write(List.of(request(4)));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(newest.id());
+    }
+
+    @Test
+    void a_request_to_pay_waits_while_an_older_one_is_being_sent() {
+        database.write(List.of(request(4)));
+        var underWay = claim();
+        var newest = request(5);
+        database.write(List.of(newest));
+
+        assertThat(claim()).isEmpty();
+        finish(underWay, new SendResult.Sent("1"));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(newest.id());
+    }
+
+    @Test
+    void the_end_of_an_order_outdates_its_requests_to_pay_and_no_other_mail() {
+        var to = new Addressee.Customer(customer);
+        var order = SomeMails.ORDER.toString();
+        var accepted = SomeMails.about(order, 1, to);
+        var request = request(4);
+        var timedOut =
+                new Mail(
+                        database.mails.newId(),
+                        order,
+                        new Mail.Source("saga", 2),
+                        to,
+                        new OrderMail.OrderTimedOut(SomeMails.ORDER, null));
+        database.write(List.of(accepted, request));
+        assertThat(List.of(accepted, request))
+                .filteredOn(it -> database.queries.isOutdated(it.id()))
+                .containsExactly(accepted);
+
+        database.write(List.of(timedOut));
+
+        assertThat(List.of(accepted, request, timedOut))
+                .filteredOn(it -> database.queries.isOutdated(it.id()))
+                .containsExactly(accepted, request);
+    }
+
+    private Mail request(long version) {
+        return new Mail(
+                database.mails.newId(),
+                SomeMails.ORDER + "/" + version,
+                new Mail.Source("order-service", version),
+                new Addressee.Customer(customer),
+                new OrderMail.PaymentRequestRevised(
+                        SomeMails.ORDER,
+                        WayToPay.TRANSFER,
+                        new Amount(version),
+                        SomeMails.DUE,
+                        null,
+                        null));
+    }
+
     private Mail ready(OrderId order) {
         var store = LocalizedText.of("Seoul");
         return mail(
@@ -186,7 +251,9 @@ class OutdatedMailsIT {
         claims.startSending(mails);
         claims.finish(
                 mails.stream()
-                        .map(mail -> new MailClaims.Attempt(mail, "subject", result, Duration.ZERO))
+                        .map(mail ->
+                                new MailClaims.Attempt(
+                                        mail, "subject", null, result, Duration.ZERO))
                         .toList());
     }
 }

@@ -38,14 +38,14 @@ class SecurityNoticesIT {
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final SecurityNotices notices;
+    private final AdministratorNotices notices;
     private final MailSending sending;
     private final CustomerId administrator = register("en");
 
     SecurityNoticesIT(
             @LocalServerPort int port,
             JdbcClient jdbc,
-            SecurityNotices notices,
+            AdministratorNotices notices,
             MailSending sending) {
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.jdbc = jdbc;
@@ -159,6 +159,6 @@ class SecurityNoticesIT {
     }
 
     private int waiting() {
-        return jdbc.sql("select count(*) from security_notice").query(Integer.class).single();
+        return jdbc.sql("select count(*) from administrator_notice").query(Integer.class).single();
     }
 }

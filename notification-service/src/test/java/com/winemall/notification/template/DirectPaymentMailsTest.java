@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.order.TransferAccount;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.SomeMails;
@@ -113,6 +115,54 @@ class DirectPaymentMailsTest {
                         Mail.Schedule.ofDirectPaymentReminder(
                                 DUE, SHOP.zone(), DUE.minus(Duration.ofHours(2))))
                 .isEmpty();
+    }
+
+    @Test
+    void a_revised_request_has_the_new_account_although_the_settings_still_have_the_old_one() {
+        var account = new TransferAccount("Woori", "111-222", "Cellar Ltd");
+        var moved =
+                new OrderMail.PaymentRequestRevised(
+                        ORDER, WayToPay.TRANSFER, TOTAL, DUE, null, account);
+        var dearer =
+                new OrderMail.PaymentRequestRevised(
+                        ORDER, WayToPay.TRANSFER, TOTAL, DUE, null, null);
+
+        for (var language : Languages.all()) {
+            assertThat(WRITER.preview(moved, language).text())
+                    .contains("111-222", "2026", "0000 CAFE")
+                    .doesNotContain("987-654");
+            assertThat(WRITER.preview(dearer, language).text()).contains("987-654", "2026");
+        }
+        assertThat(inEnglish(moved)).contains("Our bank account has changed", "To pay: ₩90,000");
+    }
+
+    @Test
+    void a_revised_request_names_no_account_for_other_ways_or_when_nothing_is_left_to_pay() {
+        assertThat(
+                        inEnglish(
+                                new OrderMail.PaymentRequestRevised(
+                                        ORDER, WayToPay.AT_PICKUP, TOTAL, null, "012345", null)))
+                .contains("Pick-up code: 012345")
+                .doesNotContain("987-654", "Deadline");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.PaymentRequestRevised(
+                                        ORDER, WayToPay.PROVIDER, TOTAL, DUE, null, null)))
+                .contains("pay on your order page")
+                .doesNotContain("987-654");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.PaymentRequestRevised(
+                                        ORDER, WayToPay.TRANSFER, null, null, null, null)))
+                .contains("Nothing is left to pay")
+                .doesNotContain("987-654", "To pay:");
+    }
+
+    @Test
+    void the_mail_about_a_wine_that_is_called_off_asks_to_pay_for_the_others() {
+        assertThat(inEnglish(new OfferMail.SaleCalledOff("Noon", null, null, true)))
+                .contains("pay for the remaining wines")
+                .doesNotContain("do not need to do anything");
     }
 
     private static String inEnglish(MailContent content) {

@@ -7,7 +7,9 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.notification.mail.MailDatabase;
+import com.winemall.notification.staff.AdministratorNotices;
 import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
 import com.winemall.settings.ServiceKeys;
@@ -47,7 +49,15 @@ class WebhooksIT {
     private final Deliveries deliveries = new Deliveries(database.jdbc, JsonMapper.shared(), clock);
     private final OrderWebhooks orders = new OrderWebhooks(endpoints, deliveries);
     private final WebhookClient client = new WebhookClient(new WebhookSettings(LOOPBACK, false));
-    private final WebhookSender sender = new WebhookSender(endpoints, deliveries, client, clock);
+    private final WebhookSender sender =
+            new WebhookSender(
+                    endpoints,
+                    deliveries,
+                    client,
+                    new AdministratorNotices(
+                            null, database.mails, database.transaction, database.jdbc),
+                    database.transaction,
+                    clock);
     private final SnapshotTimer snapshots =
             new SnapshotTimer(
                     null,
@@ -59,7 +69,9 @@ class WebhooksIT {
                     clock);
 
     WebhooksIT() throws IOException {
-        database.jdbc.sql("truncate webhook_endpoint, webhook_delivery").update();
+        database.jdbc
+                .sql("truncate webhook_endpoint, webhook_delivery, administrator_notice")
+                .update();
         sender.start();
     }
 
@@ -180,6 +192,62 @@ class WebhooksIT {
         send();
 
         assertThat(endpoints.all().getFirst().active()).isFalse();
+        assertThat(endpoints.all().getFirst().needsAttention()).isTrue();
+        assertThat(notices()).containsExactly("WEBHOOK_FAILING Books true");
+    }
+
+    @Test
+    void an_endpoint_that_staff_have_turned_off_needs_no_attention() {
+        var id = add("/", WebhookTopic.ORDERS);
+        deliveries.storeTest(id, UUID.randomUUID());
+        receiver.status = 410;
+        send();
+
+        endpoints.change(
+                id, new WebhookForm("Books", receiver.url(), List.of(WebhookTopic.ORDERS), false));
+
+        assertThat(endpoints.all().getFirst().needsAttention()).isFalse();
+    }
+
+    @Test
+    void an_outage_of_hours_is_reported_once_and_needs_attention_until_it_ends() {
+        deliveries.storeTest(add("/", WebhookTopic.ORDERS), UUID.randomUUID());
+        receiver.status = 503;
+        send();
+        clock.advance(Endpoints.REPORTED_AFTER.dividedBy(2));
+        send();
+        assertThat(notices()).isEmpty();
+        assertThat(endpoints.all().getFirst().needsAttention()).isFalse();
+
+        clock.advance(Endpoints.REPORTED_AFTER.dividedBy(2));
+        send();
+
+        assertThat(notices()).containsExactly("WEBHOOK_FAILING Books false");
+        assertThat(endpoints.all().getFirst().needsAttention()).isTrue();
+        database.jdbc.sql("truncate administrator_notice").update();
+        for (int status : List.of(503, 204)) {
+            clock.advance(Duration.ofDays(2));
+            receiver.status = status;
+            send();
+        }
+        assertThat(notices()).isEmpty();
+        assertThat(endpoints.all().getFirst().needsAttention()).isFalse();
+    }
+
+    @Test
+    void a_deleted_account_is_sent_once_and_only_to_its_subscribers() {
+        add("/", WebhookTopic.ORDERS);
+        add("/", WebhookTopic.CUSTOMERS);
+        var left = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, clock.instant());
+
+        new CustomerWebhooks(deliveries).store(List.of(left, left));
+        send();
+
+        assertThat(receiver.calls)
+                .map(Receiver.Call::body)
+                .singleElement()
+                .asString()
+                .contains("customer.deleted", "{\"customerId\":\"" + left.customerId() + "\"}");
     }
 
     @Test
@@ -272,6 +340,14 @@ class WebhooksIT {
         assertThat(dueSnapshots()).isEmpty();
         add("/", WebhookTopic.STOCK);
         assertThat(dueSnapshots().getFirst().states()).isNull();
+    }
+
+    private List<String> notices() {
+        return database.jdbc
+                .sql(
+                        "select concat_ws(' ', kind, facts ->> 'program', facts ->> 'turnedOff') from administrator_notice")
+                .query(String.class)
+                .list();
     }
 
     private List<SnapshotTimer.Snapshot> dueSnapshots() {

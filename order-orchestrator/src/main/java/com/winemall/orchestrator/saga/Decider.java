@@ -17,11 +17,13 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
@@ -227,7 +229,7 @@ public final class Decider {
                     PaymentChargedBack _,
                     WayToPayChosen _,
                     MoneyRecorded _ -> {}
-            case OrderReduced _, PaymentPageOpened _ ->
+            case OrderReduced _, PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ ->
                     throw new IllegalStateException(event + " does not change the saga");
             case OrderPlaced _ ->
                     throw new IllegalStateException(saga.orderId() + " was placed before");

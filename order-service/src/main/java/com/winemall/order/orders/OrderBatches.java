@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,6 +154,7 @@ public class OrderBatches {
     private <R> R decide(List<Order> locked, Function<OrderBatch, R> rules) {
         var batch = batchOf(locked);
         var result = rules.apply(batch);
+        batch.finish();
         store(batch);
         return result;
     }
@@ -196,7 +198,7 @@ public class OrderBatches {
     }
 
     /// Returns whether a message of this batch has to be sent at once. [PaymentPageOpened] can
-    /// wait, because it only postpones a mail.
+    /// wait, because it only postpones a mail, and so can [OrderBatch#updates].
     private static boolean isAwaited(OrderBatch batch) {
         return !batch.commands().isEmpty()
                 || !batch.events().stream().allMatch(PaymentPageOpened.class::isInstance);
@@ -206,7 +208,8 @@ public class OrderBatches {
     /// has the same id.
     private static List<Outgoing> messages(OrderBatch batch) {
         List<Outgoing> messages = new ArrayList<>();
-        for (var event : batch.events()) {
+        for (var event :
+                Stream.concat(batch.events().stream(), batch.updates().stream()).toList()) {
             var id =
                     event.orderId()
                             + "/"

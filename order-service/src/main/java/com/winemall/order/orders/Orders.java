@@ -76,6 +76,9 @@ public interface Orders {
     /// Returns the unfinished orders that are to be collected in these stores.
     Set<OrderId> waitingIn(Collection<StoreId> stores);
 
+    /// Returns the orders that are paid by transfer, and are unpaid or lack money.
+    Set<OrderId> awaitingTransfer();
+
     /// Returns the addresses of a customer's orders, the newest order first.
     List<Delivery> deliveriesOf(CustomerId customer);
 

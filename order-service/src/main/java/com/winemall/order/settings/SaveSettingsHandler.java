@@ -3,6 +3,7 @@ package com.winemall.order.settings;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
+import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.StoreId;
@@ -130,6 +131,8 @@ class SaveSettingsHandler {
                                     account.holder(),
                                     editor.name(),
                                     now));
+            tellPayingCustomers(
+                    new TransferAccount(account.bank(), account.number(), account.holder()));
         }
 
         copy.store(document);
@@ -143,6 +146,12 @@ class SaveSettingsHandler {
                 .addKeyValue("section", name)
                 .addKeyValue("version", version)
                 .log("shop settings changed");
+    }
+
+    private void tellPayingCustomers(TransferAccount account) {
+        batches.changeAll(
+                orders.awaitingTransfer(),
+                batch -> batch.all().forEach(it -> it.paymentRequest().accountChanged(account)));
     }
 
     private void tellWaitingCustomers(List<PickupStore> moved) {

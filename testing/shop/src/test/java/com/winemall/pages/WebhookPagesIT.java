@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +28,8 @@ class WebhookPagesIT extends ConsoleTest {
         busyProgram.createContext(
                 "/",
                 exchange -> {
-                    exchange.sendResponseHeaders(503, -1);
+                    boolean isGone = exchange.getRequestURI().getPath().equals("/gone");
+                    exchange.sendResponseHeaders(isGone ? 410 : 503, -1);
                     exchange.close();
                 });
         busyProgram.start();
@@ -52,7 +54,7 @@ class WebhookPagesIT extends ConsoleTest {
         var path = link(name).getAttribute("href").replace("/console/", "/api/");
         merchant.afterTest(() -> merchant.login().delete(path).expect(204));
         assertThat(merchant.read(path).get("topics").valueStream().map(JsonNode::asString))
-                .containsExactlyInAnyOrder("ORDERS", "PAYMENTS", "REFUNDS", "SALES");
+                .containsExactlyInAnyOrder("ORDERS", "PAYMENTS", "REFUNDS", "SALES", "CUSTOMERS");
 
         merchant.post(path + "/tests", Map.of());
         eventually()
@@ -66,5 +68,39 @@ class WebhookPagesIT extends ConsoleTest {
         openAction(page, "Send a test");
         button("Send now").click();
         assertThat(page.locator(".notice.success")).containsText("Sending has begun");
+    }
+
+    @Test
+    void administrators_hear_of_a_webhook_that_was_turned_off_and_of_a_secret_that_would_end() {
+        var name = unique("Books");
+        var form =
+                Map.of(
+                        "name",
+                        name,
+                        "url",
+                        "http://127.0.0.1:" + busyProgram.getAddress().getPort() + "/gone",
+                        "topics",
+                        List.of("CUSTOMERS"),
+                        "active",
+                        true);
+        var path = "/api/webhooks/" + merchant.post("/api/webhooks", form).get("id").asString();
+        merchant.afterTest(() -> merchant.login().delete(path).expect(204));
+        merchant.post(path + "/secret", Map.of());
+
+        merchant.post(path + "/tests", Map.of());
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(
+                                        merchant.read(
+                                                        "/api/notifications?size=100&recipient="
+                                                                + merchant.login().email())
+                                                .findValuesAsString("subject"))
+                                .anyMatch(it -> it.contains(name)));
+        openAsAdministrator("/console");
+        var line = link(name + ": the program has turned its webhook off");
+        assertThat(line).isVisible();
+        line.click();
+        assertThat(openAction(page, "Replace the secret")).containsText("stops working at once");
     }
 }

@@ -37,6 +37,7 @@ final class History {
 
     private final SimulatedShop shop = new SimulatedShop();
     private final MerchantLaws laws = new MerchantLaws(shop);
+    private final NotificationLaws notificationLaws = new NotificationLaws(shop);
     private final List<Step> steps = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Set<String> happened = new HashSet<>();
@@ -110,6 +111,7 @@ final class History {
                                     story));
             shop.runTimers();
             laws.check();
+            notificationLaws.check();
         } catch (RuntimeException e) {
             failure = e;
         }

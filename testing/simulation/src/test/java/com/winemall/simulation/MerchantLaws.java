@@ -870,7 +870,7 @@ final class MerchantLaws {
         return shop.orders.get(notes.id);
     }
 
-    private static void require(boolean holds, String law, String instead, Object... values) {
+    static void require(boolean holds, String law, String instead, Object... values) {
         if (!holds) {
             throw new BrokenLaw(law, instead, values);
         }

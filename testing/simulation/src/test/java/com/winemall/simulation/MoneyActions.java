@@ -6,6 +6,7 @@ import static com.winemall.simulation.StaffActions.STAFF;
 
 import com.winemall.order.orders.core.ReinstatementRules;
 import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.core.DirectPaymentRules.Choice;
 import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome.Done;
@@ -34,6 +35,7 @@ final class MoneyActions {
                             25,
                             in(OrderStatus.NOTPAYED),
                             MoneyActions::choose),
+                    new Action("change the bank account", 1, MoneyActions::changeAccount),
                     new Action("pay at the counter", 20, OWING, MoneyActions::payAtCounter),
                     new Action(
                             "record the right amount",
@@ -100,6 +102,19 @@ final class MoneyActions {
                     "%s chooses to pay %s as %s, for %s.",
                     turn.notes().customer, turn.notes(), way, Place.of(turn.order()));
         }
+    }
+
+    /// As `SaveSettingsHandler`.
+    private static void changeAccount(Turn turn) {
+        var shop = turn.shop();
+        shop.bankAccount =
+                new TransferAccount("Hana", Long.toString(turn.dice().nextLong()), "Cellar Ltd");
+        for (var notes : shop.notes()) {
+            shop.run(
+                    shop.orders.change(
+                            notes.id, it -> it.paymentRequest().accountChanged(shop.bankAccount)));
+        }
+        turn.tell("The merchant changes the bank account.");
     }
 
     /// One of these is the cost of a delivery, and one the price of a bottle.

@@ -48,9 +48,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -84,6 +86,7 @@ final class SimulatedOrders implements SimulatedService {
     private OrderSettings settings;
     private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
     private Consumer<OrderEvent> mailer = _ -> {};
+    private BiConsumer<OrderId, Message> listener = (_, _) -> {};
     private Consumer<Order> trigger = _ -> {};
     private SimulatedService orchestrator;
     private SimulatedService stock;
@@ -116,6 +119,11 @@ final class SimulatedOrders implements SimulatedService {
         mailer = notificationService;
     }
 
+    /// @param notificationService gets each event and outcome once the order has changed by it
+    void notifies(BiConsumer<OrderId, Message> notificationService) {
+        listener = notificationService;
+    }
+
     /// @param onUpdate sees each order that is stored again
     void triggers(Consumer<Order> onUpdate) {
         trigger = trigger.andThen(onUpdate);
@@ -146,6 +154,14 @@ final class SimulatedOrders implements SimulatedService {
 
     @Override
     public Following handle(Message message) {
+        var following = apply(message);
+        if (message instanceof OrderOutcome outcome) {
+            listener.accept(outcome.orderId(), outcome);
+        }
+        return following;
+    }
+
+    private Following apply(Message message) {
         return switch (message) {
             // The mail to a winner leaves at once.
             case OrderOutcome.OrderCompleted win when win.won() != null ->
@@ -363,6 +379,7 @@ final class SimulatedOrders implements SimulatedService {
                         locked.stream().map(SimulatedOrders::reread).toList(),
                         sources);
         rules.accept(batch);
+        batch.finish();
         batch.placedOrders().forEach(order -> linesOrdered.put(order.id(), order.lines()));
         batch.placedOrders().forEach(this::store);
         batch.changedOrders().forEach(this::store);
@@ -383,8 +400,12 @@ final class SimulatedOrders implements SimulatedService {
         ledger.addAll(batch.returnedMoney());
         withdrawnPayments.addAll(batch.withdrawnPayments());
         batch.events().forEach(mailer);
+        Stream.concat(batch.events().stream(), batch.updates().stream())
+                .forEach(it -> listener.accept(it.orderId(), it));
         var following = Following.nothing();
-        batch.events().forEach(event -> following.throughOutbox(orchestrator, event));
+        batch.events().stream()
+                .filter(event -> !(event instanceof OrderEvent.PaymentRequestRevised))
+                .forEach(event -> following.throughOutbox(orchestrator, event));
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
         batch.paymentCalls().forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
         batch.refundCalls().forEach(refund -> following.calling(() -> call(refund)));

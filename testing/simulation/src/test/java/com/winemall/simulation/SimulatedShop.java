@@ -7,6 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.code.Code;
@@ -105,6 +106,8 @@ final class SimulatedShop {
 
     /// The bottles that have really come in, less those that have left without an order.
     Bottles supply = Bottles.NONE;
+
+    TransferAccount bankAccount = new TransferAccount("Hana", "0", "Cellar Ltd");
 
     private final SimulatedOrchestrator orchestrator =
             new SimulatedOrchestrator(

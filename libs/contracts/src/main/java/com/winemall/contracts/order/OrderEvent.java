@@ -108,6 +108,31 @@ public sealed interface OrderEvent extends Message {
             Instant chosenAt)
             implements OrderEvent {}
 
+    /// The amount, the deadline or the bank account differs from what the customer was last asked
+    /// to pay. The saga does not read this event.
+    ///
+    /// @param amount what is left to pay, in minor units; 0 if a paid order no longer lacks money
+    /// @param paymentDueAt absent for a paid order that lacks money, because it has no deadline
+    /// @param code shown by the customer at the counter, if the order has one
+    /// @param newAccount present only if the bank account has changed
+    @WireName("PaymentRequestRevised")
+    record PaymentRequestRevised(
+            OrderId orderId,
+            long version,
+            CustomerId customerId,
+            WayToPay way,
+            long amount,
+            @Nullable Instant paymentDueAt,
+            @Nullable String code,
+            @Nullable TransferAccount newAccount,
+            Instant revisedAt)
+            implements OrderEvent {}
+
+    /// The order has changed in a way that no other message reports, for example because it was
+    /// packed or put on hold. It only causes a webhook, and the saga does not read it.
+    @WireName("OrderUpdated")
+    record OrderUpdated(OrderId orderId, long version, Instant updatedAt) implements OrderEvent {}
+
     /// Staff have recorded money that did not go through the payment provider, or have withdrawn
     /// such an entry. Amounts are in minor units.
     ///

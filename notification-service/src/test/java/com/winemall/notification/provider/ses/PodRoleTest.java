@@ -39,6 +39,7 @@ class PodRoleTest {
                     "subject",
                     "text",
                     "html",
+                    null,
                     null);
 
     private final SesServer ses = new SesServer();

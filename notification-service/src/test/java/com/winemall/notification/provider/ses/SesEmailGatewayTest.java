@@ -33,6 +33,7 @@ class SesEmailGatewayTest {
                     "주문이 접수되었습니다",
                     "안녕하세요",
                     "<p>안녕하세요</p>",
+                    null,
                     null);
 
     private final SesServer server = new SesServer();
@@ -87,7 +88,8 @@ class SesEmailGatewayTest {
                         "subject",
                         "text",
                         "html",
-                        URI.create("https://shop.winemall.test/unsubscribe?token=a-b_c"));
+                        URI.create("https://shop.winemall.test/unsubscribe?token=a-b_c"),
+                        null);
 
         gateway(server.uri(), "10s").send(email);
 

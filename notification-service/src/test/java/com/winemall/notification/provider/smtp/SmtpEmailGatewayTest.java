@@ -48,7 +48,8 @@ class SmtpEmailGatewayTest {
                     "와인이 다시 입고되었습니다",
                     "Château Test is back.\r\n.\r\n감사합니다",
                     "<p>Château Test is back.</p>",
-                    URI.create("https://shop.winemall.test/unsubscribe?token=1"));
+                    URI.create("https://shop.winemall.test/unsubscribe?token=1"),
+                    null);
 
     private static SslBundle certificate;
 

@@ -35,7 +35,9 @@ class SagaEventListener implements PollListener<OrderEvent> {
 
     @Override
     public boolean listensFor(Class<? extends Message> type) {
-        return type != OrderEvent.PaymentPageOpened.class;
+        return type != OrderEvent.PaymentPageOpened.class
+                && type != OrderEvent.PaymentRequestRevised.class
+                && type != OrderEvent.OrderUpdated.class;
     }
 
     @Override

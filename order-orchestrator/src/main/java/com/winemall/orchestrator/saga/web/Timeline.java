@@ -19,11 +19,13 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
@@ -225,7 +227,7 @@ final class Timeline {
         switch (event) {
             case PaymentExtended it ->
                     tell("PAYMENT", Outcome.WAITING, "payment.extended", time(it.paymentDueAt()));
-            case PaymentPageOpened _ -> {}
+            case PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ -> {}
             case PaymentAuthorized _ ->
                     tell(
                             "PAYMENT",

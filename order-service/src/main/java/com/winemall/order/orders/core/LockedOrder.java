@@ -26,6 +26,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new DirectPaymentRules(order, batch);
     }
 
+    public PaymentRequestRules paymentRequest() {
+        return new PaymentRequestRules(order, batch);
+    }
+
     public ExtensionRules extension() {
         return new ExtensionRules(order, batch);
     }
@@ -79,6 +83,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
     public void apply(OrderOutcome outcome) {
         boolean isNew = outcome.version() > order.sagaVersion();
         boolean isAwaited = isNew && order.status().isUndecided();
+        if (isNew) {
+            batch.reported.add(order.id());
+        }
         switch (outcome) {
             case OrderAwaitingStock awaiting when isAwaited -> queued(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);

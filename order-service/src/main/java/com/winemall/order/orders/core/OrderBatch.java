@@ -6,6 +6,8 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,11 @@ public final class OrderBatch {
     private final List<Order> partlyReturned = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
+    private final Map<OrderId, PaymentRequest> requestsBefore = new HashMap<>();
+
+    /// The orders whose change a message of order-service or of the saga reports to programs.
+    final Set<OrderId> reported = new HashSet<>();
+
     private final Source<Order> boxes;
     private final List<Order> placed = new ArrayList<>();
     private final BooleanSupplier shippingStop;
@@ -96,12 +103,28 @@ public final class OrderBatch {
     /// An order that the batch already has keeps its changes.
     private void add(Order order) {
         order.revision().begin(now);
-        orders.putIfAbsent(order.id(), order);
+        if (orders.putIfAbsent(order.id(), order) == null) {
+            var request = PaymentRequest.of(order);
+            if (request != null) {
+                requestsBefore.put(order.id(), request);
+            }
+        }
     }
 
     void publish(OrderEvent event) {
         get(event.orderId()).order().revision().published();
         events.add(event);
+        // The other events have a webhook, or begin a step whose result has one.
+        if (!(event instanceof OrderEvent.PaymentPageOpened)) {
+            reported.add(event.orderId());
+        }
+    }
+
+    /// Publishes what follows from all changes together. Call it once, after the last rule.
+    public void finish() {
+        for (var order : changedOrders()) {
+            new PaymentRequestRules(order, this).reviseIfChanged(requestsBefore.get(order.id()));
+        }
     }
 
     public Optional<LockedOrder> find(OrderId id) {
@@ -205,6 +228,15 @@ public final class OrderBatch {
     /// Returns the events that the caller adds to the outbox.
     public List<OrderEvent> events() {
         return events;
+    }
+
+    /// Returns an event for each visibly changed order that would get no webhook otherwise. The
+    /// caller adds them to the outbox, too.
+    public List<OrderEvent> updates() {
+        return visiblyChangedOrders().stream()
+                .filter(it -> !reported.contains(it.id()))
+                .<OrderEvent>map(it -> new OrderEvent.OrderUpdated(it.id(), it.version(), now))
+                .toList();
     }
 
     /// Returns the commands that the caller adds to the outbox.

@@ -178,17 +178,19 @@ public record PaymentRules(Order order, OrderBatch batch) {
                     failed(payment, "the customer has to act at the provider's page");
             case Captured _ -> captured(payment);
             case CaptureRefused(var reason) -> end(CancelReason.OVERDUE, reason);
-            case Released _ ->
-                    batch.payments.put(
-                            payment.isDirect()
-                                    ? payment.earlierAttemptClosed(now)
-                                    : payment.released(now));
+            case Released _ when payment.isDirect() ->
+                    batch.payments.put(payment.earlierAttemptClosed(now));
+            case Released _ -> {
+                batch.payments.put(payment.released(now));
+                order.revision().touch();
+            }
             case PaidTwice(var amount, var isLeft) -> {
                 noteSecondPayment(amount, isLeft);
                 batch.payments.put(payment.earlierAttemptClosed(now));
             }
             case RefundDue(var amount) -> {
                 batch.payments.put(payment.leftToRefund(now));
+                order.revision().touch();
                 // An order ends only once, so its id can serve as the id of its final refund.
                 new RefundRules(order, batch)
                         .request(order.id().value(), lastRefund(payment, amount));

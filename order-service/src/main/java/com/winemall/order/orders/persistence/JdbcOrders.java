@@ -182,6 +182,19 @@ class JdbcOrders implements Orders {
     }
 
     @Override
+    public Set<OrderId> awaitingTransfer() {
+        return jdbc.sql(
+                        """
+                        select id
+                        from customer_order
+                        where direct_payment is not null and direct_payment ->> 'way' = 'TRANSFER'
+                          and (status in ('NOTPAYED', 'PAYING') or money_balance < 0)
+                        """)
+                .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))
+                .set();
+    }
+
+    @Override
     public List<Delivery> deliveriesOf(CustomerId customer) {
         return jdbc.sql(
                         """

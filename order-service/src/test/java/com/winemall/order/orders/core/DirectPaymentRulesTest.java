@@ -27,8 +27,10 @@ import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.OrderEvent.WayToPayChosen;
+import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
@@ -213,7 +215,7 @@ class DirectPaymentRulesTest {
     void too_little_leaves_the_order_open_and_too_much_is_given_back() {
         chosen(TRANSFER);
         receive(70_000);
-        assertThat(stored.event(MoneyRecorded.class).missing()).isEqualTo(9_000);
+        assertThat(((MoneyRecorded) stored.batch.events().getFirst()).missing()).isEqualTo(9_000);
         assertMoney(NOTPAYED, 9_000, 0);
 
         receive(10_000);
@@ -647,6 +649,66 @@ class DirectPaymentRulesTest {
         assertThat(stored.event(MoneyRecorded.class).kind()).isEqualTo(MoneyRecorded.Kind.RECEIVED);
         assertThat(record(entry(Kind.GIVEN_BACK, 1_000), false).event(MoneyRecorded.class).kind())
                 .isEqualTo(MoneyRecorded.Kind.GIVEN_BACK);
+    }
+
+    @Test
+    void a_wine_that_is_called_off_lowers_the_amount_that_is_asked_for() {
+        chosen(TRANSFER).then(it -> it.callOff(List.of(StoredOrder.BAROLO), StoredOrder.BY_STAFF));
+
+        assertThat(stored.batch.events().getLast())
+                .isEqualTo(
+                        new PaymentRequestRevised(
+                                ID,
+                                stored.order.version(),
+                                CUSTOMER,
+                                TRANSFER,
+                                59_250,
+                                day(3),
+                                null,
+                                null,
+                                day(0)));
+        assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_later_deadline_is_told_once_the_stock_is_held_until_then() {
+        chosen(AT_PICKUP).then(it -> it.deadlines().extendTo(day(5)));
+        assertThat(stored.batch.events()).isEmpty();
+
+        assertThat(extendHold().batch.events().getLast())
+                .isEqualTo(
+                        new PaymentRequestRevised(
+                                ID,
+                                stored.order.version(),
+                                CUSTOMER,
+                                AT_PICKUP,
+                                TOTAL,
+                                day(5),
+                                CODE,
+                                null,
+                                day(0)));
+    }
+
+    @Test
+    void a_new_account_is_told_only_to_a_customer_who_has_to_transfer() {
+        var account = new TransferAccount("Hana", "987-654", "Cellar Ltd");
+        chosen(AT_PICKUP).then(it -> it.paymentRequest().accountChanged(account)).assertUnchanged();
+        choose(TRANSFER, null);
+
+        stored.then(it -> it.paymentRequest().accountChanged(account));
+
+        assertThat(stored.event(PaymentRequestRevised.class).newAccount()).isEqualTo(account);
+        receive(TOTAL);
+        stored.committed()
+                .then(it -> it.paymentRequest().accountChanged(account))
+                .assertUnchanged();
+    }
+
+    @Test
+    void a_declined_card_does_not_repeat_the_request() {
+        chosen(TRANSFER).paying().answered(new PaymentProvider.Declined("no funds"));
+
+        assertThat(stored.batch.events()).isEmpty();
     }
 
     private Optional<PayOrder.Outcome.Refusal> choose(WayToPay way, Fulfilment wanted) {

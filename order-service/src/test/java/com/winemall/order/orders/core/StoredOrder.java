@@ -259,6 +259,7 @@ public final class StoredOrder {
                         List.of(reread(order), reread(other.order)),
                         sources);
         var result = rule.apply(batch.get(order.id()));
+        batch.finish();
         for (var changed : batch.changedOrders()) {
             neighbours.stream()
                     .filter(it -> it.order.id().equals(changed.id()))

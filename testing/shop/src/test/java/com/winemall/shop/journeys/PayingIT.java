@@ -149,6 +149,50 @@ class PayingIT extends Journey {
                 .toList();
     }
 
+    @Test
+    void a_new_bank_account_is_told_and_no_earlier_request_to_pay_can_be_sent_again() {
+        var order = orderToPayByTransfer(merchant.addWine(1));
+        var first = mailAbout(order, "PAYMENT_INSTRUCTIONS");
+
+        merchant.changeSettings(
+                "waysToPay", it -> it.withObjectProperty("account").put("bank", "Other Bank"));
+        order.customer().awaitMails("PAYMENT_REQUEST_REVISED");
+
+        var revised = mailAbout(order, "PAYMENT_REQUEST_REVISED");
+        assertThat(merchant.read(revised + "/text").get("text").asString()).contains("Other Bank");
+        assertThat(merchant.read(first + "/text").get("text").asString()).contains("Example Bank");
+        assertOutdated(first);
+        merchant.post(
+                order.path() + "/money-entries",
+                Map.of(
+                        "id",
+                        UUID.randomUUID(),
+                        "kind",
+                        "RECEIVED",
+                        "means",
+                        "TRANSFER",
+                        "amount",
+                        PRICE));
+        order.customer().awaitMails("ORDER_PAID");
+        assertOutdated(revised);
+    }
+
+    /// Returns the path of the order's mail of this kind.
+    private String mailAbout(Order order, String kind) {
+        return merchant.read("/api/notifications?orderId=" + order.id())
+                .get("content")
+                .valueStream()
+                .filter(it -> it.get("kind").asString().equals(kind))
+                .map(it -> "/api/notifications/" + it.get("id").asString())
+                .findAny()
+                .orElseThrow();
+    }
+
+    private void assertOutdated(String mail) {
+        assertThat(outcomeOf(merchant.login().post(mail + "/resend", Map.of())))
+                .isEqualTo("MAIL_OUTDATED");
+    }
+
     private Order orderToPayByTransfer(Wine wine) {
         merchant.offerAllWaysToPay();
         var shopper = shop.newShopper();

@@ -1,7 +1,10 @@
 package com.winemall.notification.staff;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.StaffMail;
 import com.winemall.notification.content.StaffMail.SecurityNotice;
+import com.winemall.notification.content.StaffMail.WebhookFailing;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
@@ -23,12 +26,12 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Tells all administrators of a change. Only user-service knows who they are, and a transaction
-/// must not call it, so a notice waits in a row until a timer has asked.
+/// Tells all administrators of a change or a fault. Only user-service knows who they are, and a
+/// transaction must not call it, so a notice waits in a row until a timer has asked.
 @Component
-public class SecurityNotices {
+public class AdministratorNotices {
 
-    private static final Logger log = LoggerFactory.getLogger(SecurityNotices.class);
+    private static final Logger log = LoggerFactory.getLogger(AdministratorNotices.class);
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final ServiceClients clients;
@@ -36,7 +39,7 @@ public class SecurityNotices {
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
 
-    SecurityNotices(
+    public AdministratorNotices(
             ServiceClients clients,
             Mails mails,
             TransactionOperations transaction,
@@ -52,13 +55,29 @@ public class SecurityNotices {
     /// @param about an id that makes the notice unique, together with its change and its time
     /// @param formerAdministrator gets the notice as well
     public void add(Object about, SecurityNotice notice, @Nullable CustomerId formerAdministrator) {
+        store(about + "/" + notice.change() + "/" + notice.at(), notice, formerAdministrator);
+    }
+
+    /// Stores a notice in the transaction that has noticed the failure.
+    public void add(WebhookFailing notice) {
+        store(
+                notice.webhookId()
+                        + "/"
+                        + (notice.turnedOff() ? "off/" : "failing/")
+                        + notice.since(),
+                notice,
+                null);
+    }
+
+    private void store(String cause, StaffMail notice, @Nullable CustomerId formerAdministrator) {
         jdbc.sql(
                         """
-                        insert into security_notice (cause, facts, former_administrator)
-                        values (:cause, :facts::json, :former::uuid)
+                        insert into administrator_notice (cause, kind, facts, former_administrator)
+                        values (:cause, :kind, :facts::json, :former::uuid)
                         on conflict do nothing
                         """)
-                .param("cause", about + "/" + notice.change() + "/" + notice.at())
+                .param("cause", cause)
+                .param("kind", notice.kind().name())
                 .param("facts", JSON.writeValueAsString(notice))
                 .param("former", formerAdministrator == null ? null : formerAdministrator.value())
                 .update();
@@ -68,7 +87,8 @@ public class SecurityNotices {
     @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.SECONDS)
     void writeMails() {
         var waiting =
-                jdbc.sql("select cause, facts, former_administrator from security_notice")
+                jdbc.sql(
+                                "select cause, kind, facts, former_administrator from administrator_notice")
                         .query(Waiting.class)
                         .list();
         if (waiting.isEmpty()) {
@@ -83,12 +103,12 @@ public class SecurityNotices {
             log.atWarn()
                     .addKeyValue("notices", waiting.size())
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("administrators not looked up; security notices will be retried");
+                    .log("administrators not looked up; notices will be retried");
         }
     }
 
     private void write(Waiting waiting, List<CustomerId> administrators) {
-        var notice = JSON.readValue(waiting.facts(), SecurityNotice.class);
+        var notice = JSON.readValue(waiting.facts(), waiting.kind().contentType());
         var former = Optional.ofNullable(waiting.formerAdministrator()).map(CustomerId::new);
         mails.write(
                 Stream.concat(administrators.stream(), former.stream())
@@ -96,8 +116,11 @@ public class SecurityNotices {
                         .map(Addressee.Customer::new)
                         .map(to -> new Mail(mails.newId(), waiting.cause(), null, to, notice))
                         .toList());
-        jdbc.sql("delete from security_notice where cause = ?").param(waiting.cause()).update();
+        jdbc.sql("delete from administrator_notice where cause = ?")
+                .param(waiting.cause())
+                .update();
     }
 
-    private record Waiting(String cause, String facts, @Nullable UUID formerAdministrator) {}
+    private record Waiting(
+            String cause, MailKind kind, String facts, @Nullable UUID formerAdministrator) {}
 }

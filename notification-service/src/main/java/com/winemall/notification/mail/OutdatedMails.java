@@ -1,0 +1,65 @@
+package com.winemall.notification.mail;
+
+/// The SQL that tells which mails a later one has made untrue. Such a mail is withdrawn if it still
+/// waits, and staff cannot send it again.
+public final class OutdatedMails {
+
+    /// The kinds that tell a customer whether and where to collect an order.
+    private static final String BEFORE_PICKUP =
+            "'ORDER_READY', 'READINESS_WITHDRAWN', 'STORE_MOVED'";
+
+    /// The kinds that do nothing but say how to pay an order.
+    private static final String HOW_TO_PAY = "'PAYMENT_INSTRUCTIONS', 'PAYMENT_REQUEST_REVISED'";
+
+    /// The kinds that say that an order needs no payment any more.
+    private static final String PAID_OR_ENDED =
+            "'ORDER_PAID', 'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'OUT_OF_STOCK'";
+
+    /// The kinds about orders that are checked before they are sent, as an SQL list.
+    /// [OrderReminders] withdraws the other requests to pay, which spares each order this check.
+    public static final String CHECKED_KINDS = BEFORE_PICKUP + ", " + HOW_TO_PAY;
+
+    /// The kinds that wait while a mail that they outdate is being sent, as an SQL list.
+    public static final String WAITING_KINDS =
+            "'EVENT_CALLED_OFF', 'QUEUE_CLOSED', 'ORDER_COLLECTED', " + HOW_TO_PAY;
+
+    /// A request to pay is outdated by a newer one, and by the payment or the end of its order. The
+    /// versions of two services need no comparison, because the saga reports only the first request
+    /// and the end of an order.
+    private static final String OUTDATES_REQUEST_TO_PAY =
+            """
+            (earlier.kind in (%s, 'ORDER_ACCEPTED', 'RESERVATION_SERVED', 'PAYMENT_REMINDER',
+                              'DIRECT_PAYMENT_REMINDER')
+             or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null)
+            and (later.told_by <> earlier.told_by or later.told_version > earlier.told_version)
+            """
+                    .formatted(HOW_TO_PAY);
+
+    /// The SQL condition that the mail `later` makes the mail `earlier` obsolete. The end of a
+    /// queue outdates the mail about a place in it, a sale cancellation outdates the mails about
+    /// that sale, and a hand-over outdates the mails about how to collect that order.
+    ///
+    /// The causes of these mails begin with the id of the sale, campaign or order. A customer whom
+    /// the queue of a release has passed over can join it again, so that end outdates only the mail
+    /// with the same cause. The queue of a campaign ends for good.
+    public static final String LATER_OUTDATES_EARLIER =
+            """
+            later.customer_id = earlier.customer_id
+            and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
+            and case when later.kind = 'EVENT_CALLED_OFF'
+                         then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
+                                               'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED',
+                                               'BALLOT_LOST', 'BALLOT_ENTERED', 'BALLOT_LISTED')
+                              and later.facts ->> 'othersStay' is distinct from 'true'
+                     when later.kind = 'QUEUE_CLOSED'
+                         then earlier.kind = 'QUEUE_JOINED'
+                              and (later.cause = earlier.cause
+                                   or later.facts ->> 'forCoupon' = 'true')
+                     when later.kind = 'ORDER_COLLECTED' then earlier.kind in (%s)
+                     when later.kind in (%s, %s) then %s
+                     else false end
+            """
+                    .formatted(BEFORE_PICKUP, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
+
+    private OutdatedMails() {}
+}
