@@ -11,7 +11,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/// Checks the number of the merchant's bank account (ADR 101).
+/// Checks the number of the merchant's bank account (ADR 100).
 @Component
 class AccountNumbers {
 

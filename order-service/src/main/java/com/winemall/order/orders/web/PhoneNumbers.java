@@ -3,7 +3,7 @@ package com.winemall.order.orders.web;
 import com.google.i18n.phonenumbers.NumberParseException;
 import com.google.i18n.phonenumbers.PhoneNumberUtil;
 
-/// Checks phone numbers with libphonenumber (ADR 101).
+/// Checks phone numbers with libphonenumber (ADR 100).
 final class PhoneNumbers {
 
     private PhoneNumbers() {}
