@@ -1257,7 +1257,7 @@ components:
             surplus: 0
             by: Mina
             recordedAt: "2026-01-02T03:04:05.006007Z"
-            movedTo: "0199a0b0-0000-7000-8000-000000000001"
+            movedTo: "0199a0b0-0000-7000-8000-000000000099"
     PaymentAuthorized:
       name: PaymentAuthorized
       description: "The payment provider authorised the payment, or staff recorded it. The order is paid once the stock is committed."

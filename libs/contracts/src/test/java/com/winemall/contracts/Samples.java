@@ -1102,7 +1102,7 @@ final class Samples {
                         0,
                         "Mina",
                         AT,
-                        ORDER));
+                        new OrderId(id(99))));
         var first = (OrderPaid) byGoldenFile.get("order.events/OrderPaid");
         add(
                 Topics.ORDER_EVENTS,
