@@ -254,6 +254,19 @@ class StockUpdateIT {
         assertOnHand(11);
     }
 
+    @Test
+    void a_mistyped_sale_is_voided_also_on_the_day_after_another_one() {
+        sell("r-1", 13, TestClock.now());
+        TestClock.RUNNING.advance(Duration.ofHours(20));
+        sell("r-2", -13, TestClock.now());
+        TestClock.RUNNING.advance(Duration.ofHours(5));
+
+        sell("r-3", 13, TestClock.now());
+        sell("r-4", -13, TestClock.now());
+
+        assertOnHand(10);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"count", "correction", "day"})
     void a_delivery_counts_in_full_once_the_bottles_that_were_found_are_confirmed(String by) {

@@ -113,18 +113,20 @@ class Reports {
     }
 
     /// Returns the units that were booked as found after this time, and are not undone. A count, or
-    /// a correction by staff, confirms the earlier ones.
+    /// a correction by staff, confirms the earlier ones. The sums run backwards, so that the
+    /// undoing of units that were found before this time does not hide later ones.
     int foundSince(ProductId wine, Instant time) {
         return jdbc.sql(
                         """
-                        select coalesce(sum(quantity), 0)
-                        from stock_movement
-                        where product_id = :wine and kind = 'CORRECTED' and starts_with(reference, :found)
-                          and at > greatest(
-                              :time,
-                              (select at from stock_report where product_id = :wine and kind = 'COUNT'),
-                              (select max(at) from stock_movement
-                               where product_id = :wine and kind = 'CORRECTED' and reference !~ '/'))
+                        select greatest(max(since), 0)
+                        from (select sum(quantity) over (order by at desc) as since
+                              from stock_movement
+                              where product_id = :wine and kind = 'CORRECTED' and starts_with(reference, :found)
+                                and at > greatest(
+                                    :time,
+                                    (select at from stock_report where product_id = :wine and kind = 'COUNT'),
+                                    (select max(at) from stock_movement
+                                     where product_id = :wine and kind = 'CORRECTED' and reference !~ '/'))) as sums
                         """)
                 .param("wine", wine.value())
                 .param("found", Movement.FOUND)
