@@ -25,12 +25,14 @@ public final class OutdatedMails {
 
     /// A request to pay is outdated by a newer one, and by the payment or the end of its order. The
     /// versions of two services need no comparison, because the saga reports only the first request
-    /// and the end of an order.
+    /// and the end of an order. In turn, the request that reopens an order outdates the
+    /// confirmation of its mistaken payment.
     private static final String OUTDATES_REQUEST_TO_PAY =
             """
             (earlier.kind in (%s, 'ORDER_ACCEPTED', 'RESERVATION_SERVED', 'PAYMENT_REMINDER',
                               'DIRECT_PAYMENT_REMINDER')
-             or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null)
+             or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null
+             or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')
             and (later.told_by <> earlier.told_by or later.told_version > earlier.told_version)
             """
                     .formatted(HOW_TO_PAY);

@@ -235,7 +235,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// @return false if a call is under way, which may have looked before the money arrived
     private boolean returnSecondPayment(Payment direct, Intent intent) {
         if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
-            noteSecondPayment(intent.amount(), false);
+            noteSecondPayment(intent.amount(), intent.atProvider() > 0);
         }
         if (intent.atProvider() == 0) {
             return true;

@@ -46,6 +46,7 @@ class FormerContacts {
                                 select from customer_order as own
                                 where own.customer_id = former.customer_id
                                   and (own.status in ('PAYING', 'PREPARING', 'READY')
+                                       or own.status = 'NOTPAYED' and own.is_reopened
                                        or own.money_balance > 0
                                        or own.status = 'SHIPPING' and own.updated_at > :sentAfter
                                        or exists (select from payment

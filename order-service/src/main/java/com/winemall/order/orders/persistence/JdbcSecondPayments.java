@@ -13,6 +13,11 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcSecondPayments implements SecondPayments, OrderBatchListener {
 
+    /// If the direct payment is withdrawn before the refund, the charge is no longer a second
+    /// payment, but the order's own attempt.
+    private static final String LISTED =
+            "from second_payment join payment using (order_id) where way <> 'PROVIDER' or not is_left";
+
     private final JdbcClient jdbc;
 
     JdbcSecondPayments(JdbcClient jdbc) {
@@ -45,10 +50,11 @@ class JdbcSecondPayments implements SecondPayments, OrderBatchListener {
                         select order_id, second_payment.amount, found_at,
                                case when due_at is not null then 'REFUNDING'
                                     when is_left then 'FAILED' else 'REFUNDED' end as state
-                        from second_payment join payment using (order_id)
+                        %s
                         order by due_at is null and not is_left, found_at desc, order_id
                         offset :offset limit :size
-                        """)
+                        """
+                                .formatted(LISTED))
                 .param("offset", offset)
                 .param("size", size)
                 .query(new SimplePropertyRowMapper<>(Listed.class))
@@ -57,6 +63,6 @@ class JdbcSecondPayments implements SecondPayments, OrderBatchListener {
 
     @Override
     public long count() {
-        return jdbc.sql("select count(*) from second_payment").query(Long.class).single();
+        return jdbc.sql("select count(*) " + LISTED).query(Long.class).single();
     }
 }
