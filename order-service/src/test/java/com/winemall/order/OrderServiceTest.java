@@ -12,6 +12,8 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import com.winemall.contracts.ProductId;
+import java.util.Collection;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -84,7 +86,17 @@ public @interface OrderServiceTest {
         @Bean
         @Primary
         UnclaimedStock oneUnitOfEachWine() {
-            return _ -> Map.of(Shop.ALMAVIVA, 1, Shop.BAROLO, 1);
+            return new UnclaimedStock() {
+                @Override
+                public Map<ProductId, Integer> of(Collection<ProductId> wines) {
+                    return Map.of(Shop.ALMAVIVA, 1, Shop.BAROLO, 1);
+                }
+
+                @Override
+                public Map<ProductId, Integer> forSale(Collection<ProductId> wines) {
+                    return of(wines);
+                }
+            };
         }
     }
 }

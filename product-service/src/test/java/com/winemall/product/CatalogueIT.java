@@ -242,7 +242,7 @@ class CatalogueIT {
                 .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
                 .exchange()
                 .expectBody()
-                .json("{\"units\":10}");
+                .json("{\"units\":10,\"available\":0}");
     }
 
     @Test

@@ -4,15 +4,18 @@ import com.winemall.contracts.ProductId;
 import com.winemall.starter.calls.ServiceClients;
 import com.winemall.starter.calls.ShopService;
 import com.winemall.starter.calls.api.StockLookupApi;
+import com.winemall.starter.calls.api.StockLookupApi.UnclaimedUnits;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// No order depends on this call: without its answer, the saga alone decides.
+/// Without an answer, the saga alone decides about a replacement, and no order is reinstated.
 @Component
 class ProductServiceStock implements UnclaimedStock {
 
@@ -26,17 +29,28 @@ class ProductServiceStock implements UnclaimedStock {
 
     @Override
     public Map<ProductId, Integer> of(Collection<ProductId> wines) {
+        return lookUp(wines, UnclaimedUnits::units);
+    }
+
+    @Override
+    public Map<ProductId, Integer> forSale(Collection<ProductId> wines) {
+        return lookUp(wines, it -> Objects.requireNonNullElse(it.available(), 0));
+    }
+
+    private Map<ProductId, Integer> lookUp(
+            Collection<ProductId> wines, ToIntFunction<UnclaimedUnits> units) {
         var stock = clients.withServiceKey(StockLookupApi.class, ShopService.PRODUCTS);
         try {
             return wines.stream()
                     .distinct()
                     .collect(
                             Collectors.toMap(
-                                    wine -> wine, wine -> stock.unclaimed(wine.value()).units()));
+                                    wine -> wine,
+                                    wine -> units.applyAsInt(stock.unclaimed(wine.value()))));
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("stock for a replacement not looked up");
+                    .log("unclaimed stock not looked up");
             return Map.of();
         }
     }

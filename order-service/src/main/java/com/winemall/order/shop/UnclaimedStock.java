@@ -9,4 +9,7 @@ public interface UnclaimedStock {
 
     /// Call this outside a transaction. Wines are left out if product-service does not answer.
     Map<ProductId, Integer> of(Collection<ProductId> wines);
+
+    /// Returns the same as [#of], but 0 for a wine that is off sale.
+    Map<ProductId, Integer> forSale(Collection<ProductId> wines);
 }

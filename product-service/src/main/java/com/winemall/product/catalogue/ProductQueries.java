@@ -9,6 +9,7 @@ import com.winemall.product.vocabulary.CurrentTerms;
 import com.winemall.product.vocabulary.TermLists;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.calls.api.StockLookupApi;
 import com.winemall.starter.calls.api.StockLookupApi.WineStock;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -110,10 +111,12 @@ public class ProductQueries {
         return select(id, now).query(products()).optional();
     }
 
-    /// Returns the units that a new order could have if the product were for sale; 0 if it is
-    /// unknown.
-    int unclaimed(ProductId id, Instant now) {
-        return select(id, now).query((row, _) -> row.getInt("unclaimed")).optional().orElse(0);
+    StockLookupApi.UnclaimedUnits unclaimed(ProductId id, Instant now) {
+        return select(id, now)
+                .query((row, _) ->
+                        new StockLookupApi.UnclaimedUnits(row.getInt("unclaimed"), available(row)))
+                .optional()
+                .orElse(new StockLookupApi.UnclaimedUnits(0, 0));
     }
 
     /// Unknown ids are left out.
@@ -134,7 +137,7 @@ public class ProductQueries {
                                 row.getObject("id", UUID.class),
                                 row.getString("sku"),
                                 row.getInt("on_hand"),
-                                row.getBoolean("for_sale") ? row.getInt("unclaimed") : 0))
+                                available(row)))
                 .list();
     }
 
@@ -163,6 +166,10 @@ public class ProductQueries {
         return (row, _) -> product(row, lists);
     }
 
+    private static int available(ResultSet row) throws SQLException {
+        return row.getBoolean("for_sale") ? row.getInt("unclaimed") : 0;
+    }
+
     private static Product product(ResultSet row, TermLists lists) throws SQLException {
         var wine = ProductRows.wine(row);
         var photos = List.of((String[]) row.getArray("photos").getArray());
@@ -172,7 +179,7 @@ public class ProductQueries {
                 wine,
                 ProductRows.translations(row),
                 row.getObject("price_before", Long.class),
-                row.getBoolean("for_sale") ? row.getInt("unclaimed") : 0,
+                available(row),
                 row.getBoolean("for_sale"),
                 row.getBoolean("advertised_now"),
                 row.getInt("waiting"),

@@ -22,7 +22,7 @@ class StockLookupController implements StockLookupApi {
 
     @Override
     public UnclaimedUnits unclaimed(UUID id) {
-        return new UnclaimedUnits(queries.unclaimed(new ProductId(id), clock.instant()));
+        return queries.unclaimed(new ProductId(id), clock.instant());
     }
 
     @Override

@@ -17,17 +17,20 @@ import org.jspecify.annotations.Nullable;
 /// bottles that any customer could order now, and redeems the coupon again.
 public record ReinstatementRules(Order order, OrderBatch batch) {
 
+    /// No transfer takes this long, and staff must not sell at the prices of any earlier time.
+    private static final Duration LATE_MAX = Duration.ofDays(30);
+
     /// Places the new order. A repeated request finds it, and a refusal changes nothing.
     ///
     /// @param late money to record first; null if all of it is recorded
     /// @param within the time in which the customer has to pay any rest
-    /// @param unclaimed the units of each wine that no order, queue or sale claims, as far as they
-    ///   are known
+    /// @param available the units of each wine that a customer could order now, as far as they are
+    ///   known. The saga would also take a wine that is off sale, because its price is agreed.
     public Outcome place(
             @Nullable NewEntry late,
             Order.Staff by,
             Duration within,
-            Map<ProductId, Integer> unclaimed) {
+            Map<ProductId, Integer> available) {
         var successorId = order.reinstatedAs();
         if (successorId != null) {
             return repeated(successorId, late);
@@ -47,8 +50,12 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
             return new Outcome.NotPossible(order, "The money does not cover the order");
         }
         for (var line : order.linesLeft()) {
-            var units = unclaimed.get(line.productId());
-            if (units != null && units < line.quantity()) {
+            var units = available.get(line.productId());
+            if (units == null) {
+                return new Outcome.NotPossible(
+                        order, "The stock cannot be looked up. Try again in a moment");
+            }
+            if (units < line.quantity()) {
                 return new Outcome.OutOfStock(line.productId(), units);
             }
         }
@@ -95,6 +102,10 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         if (order.directPayment() == null
                 || !(order.status() == OrderStatus.TIMEOUT || order.wasRefused())) {
             return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
+        }
+        var endedAt = Objects.requireNonNullElse(order.paymentDueAt(), order.placedAt());
+        if (batch.now.isAfter(endedAt.plus(LATE_MAX))) {
+            return "The order has lapsed more than %d days ago".formatted(LATE_MAX.toDays());
         }
         if (order.dueAt() != null) {
             return "Its bottles and its coupon are not back yet. Try again in a moment";

@@ -83,7 +83,7 @@ class ReinstatementController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody Reinstatement body) {
         var lapsed = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
         requireOrdering(lapsed);
-        var unclaimed = stock.of(lapsed.linesLeft().stream().map(LineItem::productId).toList());
+        var forSale = stock.forSale(lapsed.linesLeft().stream().map(LineItem::productId).toList());
         var late = body.payment() == null ? null : body.payment().by(caller);
         var by = new Order.Staff(caller.id(), caller.name());
         var account = lapsed.directPayment();
@@ -91,13 +91,13 @@ class ReinstatementController {
                 shop.get().waysToPay().timeFor(account == null ? WayToPay.TRANSFER : account.way());
         var outcome =
                 batches.change(
-                        lapsed.id(), it -> it.reinstatement().place(late, by, within, unclaimed));
+                        lapsed.id(), it -> it.reinstatement().place(late, by, within, forSale));
         return switch (outcome.orElseThrow()) {
             case Outcome.Placed(var successor) -> OrderView.forStaff(awaitSaga(successor));
             case Outcome.OutOfStock(var wine, int available) ->
                     throw new ProblemException(
                             NO_STOCK_TO_REINSTATE,
-                            "Other customers or a sale have the bottles now. Nothing was recorded. Record the money, and give it back",
+                            "Other customers or a sale have the bottles now, or the wine is off sale. Nothing was recorded. Record the money, and give it back",
                             Map.of("productId", wine, "available", available));
             case Outcome.NotPossible(var order, var detail) ->
                     throw OrderProblem.refused(NOT_REINSTATABLE, detail, order);

@@ -540,8 +540,34 @@ class DirectPaymentRulesTest {
         assertThat(refused.order.surplus()).isEqualTo(TOTAL);
         assertThat(
                         refused.<Object>change(it ->
-                                it.reinstatement().place(null, MINA, Duration.ofDays(2), Map.of())))
+                                it.reinstatement()
+                                        .place(
+                                                null,
+                                                MINA,
+                                                Duration.ofDays(2),
+                                                Map.of(
+                                                        StoredOrder.ALMAVIVA,
+                                                        2,
+                                                        StoredOrder.BAROLO,
+                                                        1))))
                 .isInstanceOf(Placed.class);
+    }
+
+    @Test
+    void an_order_is_not_reinstated_while_the_stock_is_unknown_or_after_thirty_days() {
+        chosen(TRANSFER);
+        lapse();
+        var late = entry(Kind.RECEIVED, TOTAL);
+        var lastMoment = stored.order.paymentDueAt().plus(Duration.ofDays(30));
+
+        assertThat(
+                        stored.<Object>change(it ->
+                                it.reinstatement().place(late, MINA, Duration.ofDays(2), Map.of())))
+                .isInstanceOf(NotPossible.class);
+        stored.at(lastMoment.plusSeconds(1));
+        assertThat(reinstate(late, 2)).isInstanceOf(NotPossible.class);
+        stored.at(lastMoment);
+        assertThat(reinstate(late, 2)).isInstanceOf(Placed.class);
     }
 
     @Test
@@ -773,7 +799,7 @@ class DirectPaymentRulesTest {
                                 late,
                                 MINA,
                                 Duration.ofDays(2),
-                                Map.of(StoredOrder.ALMAVIVA, almavivaLeft)));
+                                Map.of(StoredOrder.ALMAVIVA, almavivaLeft, StoredOrder.BAROLO, 1)));
     }
 
     private void assertBooked(ReturnedMoney.Kind kind, long amount) {

@@ -110,12 +110,22 @@ class PayingIT extends Journey {
         merchant.login().delete(wrong.path() + "/money-entries/" + slip).expect(200);
         assertThat(wrong.status()).isEqualTo("NOTPAYED");
         assertThat(sold(wine)).isEmpty();
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(wrong.customer().mails())
+                                .filteredOn("PAYMENT_INSTRUCTIONS"::equals)
+                                .hasSize(2));
+        assertOutdated(mailAbout(wrong, "ORDER_PAID"));
         shop.assertAuditHolds();
 
         var late =
                 Map.of(
                         "payment",
                         Map.of("id", UUID.randomUUID(), "means", "TRANSFER", "amount", PRICE));
+        merchant.login().patch(wine.path(), Map.of("forSale", false)).expect(200);
+        assertThat(outcomeOf(merchant.login().post(right.path() + "/reinstatement", late)))
+                .isEqualTo("NO_STOCK_TO_REINSTATE");
+        merchant.login().patch(wine.path(), Map.of("forSale", true)).expect(200);
         var id = merchant.post(right.path() + "/reinstatement", late).path("id").asString();
         new Order(right.customer(), id).awaitStatus("PREPARING");
         right.customer().awaitMails("MONEY_RECORDED", "ORDER_PAID");

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// product-service tells whether there are bottles for a replacement, and what webhooks say about
-/// the stock.
+/// product-service tells whether there are bottles for a replacement or a reinstated order, and
+/// what webhooks say about the stock.
 @ReadTimeout(seconds = 2)
 public interface StockLookupApi {
 
@@ -25,5 +25,6 @@ public interface StockLookupApi {
 
     /// @param units that no order, queue or sale claims, even if the wine is off sale; 0 for an
     ///   unknown wine
-    record UnclaimedUnits(int units) {}
+    /// @param available the same, but 0 if the wine is off sale; null from version 1.0.0
+    record UnclaimedUnits(int units, @Nullable Integer available) {}
 }
