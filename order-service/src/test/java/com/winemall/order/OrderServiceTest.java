@@ -1,5 +1,6 @@
 package com.winemall.order;
 
+import com.winemall.contracts.ProductId;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.HeldBeacon;
 import com.winemall.order.sales.KnownMembers;
@@ -12,7 +13,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import com.winemall.contracts.ProductId;
 import java.util.Collection;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;

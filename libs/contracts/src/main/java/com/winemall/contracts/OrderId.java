@@ -1,11 +1,11 @@
 package com.winemall.contracts;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.text.Normalizer;
 import java.util.List;
-import java.util.regex.Pattern;
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /// Identifies an order and its saga.
 public record OrderId(@JsonValue UUID value) implements Id<OrderId> {

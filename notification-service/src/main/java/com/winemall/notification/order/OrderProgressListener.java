@@ -1,10 +1,8 @@
 package com.winemall.notification.order;
 
-import com.winemall.contracts.OrderId;
-import java.util.HashSet;
-import java.util.Set;
 import com.winemall.audit.order.RestatedEvent;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent;
@@ -22,8 +20,10 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.core.DirectPaymentRules;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.order.orders.core.MoneyEntry.Kind;
 import com.winemall.order.orders.core.MoneyEntry.Means;
 import com.winemall.order.orders.web.OrderView;

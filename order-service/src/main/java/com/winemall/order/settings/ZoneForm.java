@@ -1,10 +1,10 @@
 package com.winemall.order.settings;
 
+import com.winemall.contracts.DeliveryPrice;
+import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.settings.PostalCodeRange;
 import com.winemall.settings.Tariff;
-import com.winemall.contracts.DeliveryPrice;
-import com.winemall.settings.DeliveryZone;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;

@@ -1,9 +1,9 @@
 package com.winemall.order.sales;
 
-import static org.awaitility.Awaitility.await;
 import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;

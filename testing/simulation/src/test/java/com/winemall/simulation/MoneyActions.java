@@ -4,7 +4,6 @@ import static com.winemall.simulation.Action.in;
 import static com.winemall.simulation.StaffActions.CODE;
 import static com.winemall.simulation.StaffActions.STAFF;
 
-import com.winemall.order.orders.core.ReinstatementRules;
 import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.core.DirectPaymentRules.Choice;
@@ -14,6 +13,7 @@ import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.ReinstatementRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

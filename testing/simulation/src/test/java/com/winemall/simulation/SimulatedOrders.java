@@ -1,6 +1,5 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.WithdrawnPayment;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -33,6 +32,7 @@ import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.orders.core.RefundSteps;
 import com.winemall.order.orders.core.ReturnedMoney;
 import com.winemall.order.orders.core.Withdrawal;
+import com.winemall.order.orders.core.WithdrawnPayment;
 import com.winemall.settings.TimesToPay;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;

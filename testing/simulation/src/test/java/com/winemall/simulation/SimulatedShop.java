@@ -1,6 +1,5 @@
 package com.winemall.simulation;
 
-import java.util.stream.Stream;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -57,6 +56,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The shop in which a [History] takes place. It has the same simulated services as a [World], but
 /// none of them fails, and its time passes in days.

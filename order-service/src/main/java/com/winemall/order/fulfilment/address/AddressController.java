@@ -1,12 +1,10 @@
 package com.winemall.order.fulfilment.address;
 
-import com.winemall.settings.PostalCodeFormat;
-import java.util.Locale;
-import java.util.stream.Stream;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
 import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -16,9 +14,11 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;

@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.order.orders.core.PaymentProvider.PaidTwice;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
@@ -16,6 +15,7 @@ import com.winemall.order.orders.core.PaymentProvider.Declined;
 import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.PaidTwice;
 import com.winemall.order.orders.core.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.PaymentProvider.RefundRefused;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;

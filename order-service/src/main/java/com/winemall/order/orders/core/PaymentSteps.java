@@ -1,11 +1,5 @@
 package com.winemall.order.orders.core;
 
-import org.jspecify.annotations.Nullable;
-import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
-
-import com.winemall.order.orders.core.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.PaymentProvider.PaidTwice;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.PaymentProvider.AlreadyCaptured;
 import com.winemall.order.orders.core.PaymentProvider.Answer;
@@ -18,14 +12,19 @@ import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.NotKnown;
 import com.winemall.order.orders.core.PaymentProvider.Opened;
+import com.winemall.order.orders.core.PaymentProvider.PaidTwice;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
 import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Makes the calls to the provider for each step of a payment. They are made outside any
 /// transaction, and [PaymentRules#settle] applies their answer. The provider recognises a repeated

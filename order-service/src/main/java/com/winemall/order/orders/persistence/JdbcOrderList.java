@@ -3,12 +3,12 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.jdbc.Rows.utc;
 
-import java.text.Normalizer;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.core.Order;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

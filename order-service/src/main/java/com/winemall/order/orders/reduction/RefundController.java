@@ -1,6 +1,5 @@
 package com.winemall.order.orders.reduction;
 
-import com.winemall.order.orders.core.RefundState;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
@@ -11,6 +10,7 @@ import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import com.winemall.order.orders.core.Reduction;
+import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.idempotency.Idempotency;

@@ -1,12 +1,10 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.settings.PostalCodeFormat;
-import com.winemall.starter.web.InvalidField;
-import java.util.ArrayList;
-import java.util.List;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.StoreId;
+import com.winemall.settings.PostalCodeFormat;
+import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
@@ -15,6 +13,8 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

@@ -5,12 +5,12 @@ import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import java.util.List;
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;

@@ -1,10 +1,10 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.order.orders.core.WithdrawnPayment;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReturnedMoney;
+import com.winemall.order.orders.core.WithdrawnPayment;
 import java.time.Instant;
 import java.util.List;
 
