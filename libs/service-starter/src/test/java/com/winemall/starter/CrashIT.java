@@ -58,6 +58,9 @@ class CrashIT {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /// A new JVM can need more than a minute while other tests share the processors.
+    private static final Duration TIME_TO_START = Duration.ofMinutes(3);
+
     @TempDir private static Path directory;
     private static HikariDataSource database;
     private static JdbcClient jdbc;
@@ -338,7 +341,7 @@ class CrashIT {
                 throw new UncheckedIOException(e);
             }
             await("the service is ready")
-                    .atMost(TIMEOUT)
+                    .atMost(TIME_TO_START)
                     .failFast("it ended instead", () -> !process.isAlive())
                     .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                     .until(() -> Http.at(port).get("/actuator/health/readiness").status() == 200);
