@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.coupon.claim.Claim;
 import com.winemall.coupon.claim.ClaimOutcome;
 import com.winemall.coupon.claim.ClaimService;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
@@ -31,10 +31,10 @@ public class Mall {
     private static final String CAMPAIGNS = "/api/coupon-campaigns";
 
     private final Environment environment;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final TestClock clock;
 
-    Mall(Environment environment, FreshIds ids, TestClock clock) {
+    Mall(Environment environment, IdGenerator ids, TestClock clock) {
         this.environment = environment;
         this.ids = ids;
         this.clock = clock;

@@ -10,7 +10,7 @@ import com.winemall.settings.Retention;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Trial;
 import com.winemall.spreadsheets.ColumnChoices;
-import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import com.winemall.starter.security.AccessRules;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.function.Supplier;

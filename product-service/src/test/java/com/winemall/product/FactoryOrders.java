@@ -1,6 +1,6 @@
 package com.winemall.product;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;

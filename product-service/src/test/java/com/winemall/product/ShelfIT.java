@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.test.TestTokens;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ class ShelfIT {
     private final Wines wines;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
-    private final DueRows searchTexts;
+    private final PollingJob searchTexts;
 
     /// A word of its own, so that tests do not see each other's wines.
     private final String cellar = "cellar" + UUID.randomUUID().toString().replaceAll("\\D", "");
@@ -40,7 +40,7 @@ class ShelfIT {
             @LocalServerPort int port,
             JdbcClient jdbc,
             TransactionOperations transaction,
-            @Qualifier("searchTexts") DueRows searchTexts) {
+            @Qualifier("searchTexts") PollingJob searchTexts) {
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.searchTexts = searchTexts;

@@ -21,7 +21,7 @@ import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;

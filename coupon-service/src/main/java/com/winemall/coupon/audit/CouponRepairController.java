@@ -1,6 +1,6 @@
 package com.winemall.coupon.audit;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;

@@ -3,13 +3,13 @@ package com.winemall.coupon.campaign;
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -46,11 +46,15 @@ class CampaignController {
     private final Campaigns campaigns;
     private final Pools pools;
     private final Idempotency idempotency;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     CampaignController(
-            Campaigns campaigns, Pools pools, Idempotency idempotency, FreshIds ids, Clock clock) {
+            Campaigns campaigns,
+            Pools pools,
+            Idempotency idempotency,
+            IdGenerator ids,
+            Clock clock) {
         this.campaigns = campaigns;
         this.pools = pools;
         this.idempotency = idempotency;

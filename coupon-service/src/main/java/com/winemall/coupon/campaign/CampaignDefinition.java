@@ -3,7 +3,7 @@ package com.winemall.coupon.campaign;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.pool.PoolView;
-import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

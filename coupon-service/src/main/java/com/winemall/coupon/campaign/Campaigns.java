@@ -1,6 +1,6 @@
 package com.winemall.coupon.campaign;
 
-import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;

@@ -5,15 +5,15 @@ import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.campaign.Campaigns;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
-import com.winemall.starter.age.AgeCheck;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.IdempotencyKey;
-import com.winemall.starter.idempotency.StoredAnswer;
-import com.winemall.starter.idempotency.StoredAnswers;
-import com.winemall.starter.rewind.Rewinds;
+import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyKey;
+import com.winemall.starter.web.idempotency.StoredAnswer;
+import com.winemall.starter.web.idempotency.StoredAnswers;
 import com.winemall.tokens.AccountPeriod;
 import java.net.URI;
 import java.time.Instant;
@@ -36,7 +36,7 @@ class CampaignClaims implements EntryApi<Claim> {
     private final ClaimService claims;
     private final Campaigns campaigns;
     private final AgeCheck age;
-    private final Rewinds rewinds;
+    private final DataLosses dataLosses;
     private final Idempotency idempotency;
     private final StoredAnswers answers;
     private final TransactionOperations transaction;
@@ -45,14 +45,14 @@ class CampaignClaims implements EntryApi<Claim> {
             ClaimService claims,
             Campaigns campaigns,
             AgeCheck age,
-            Rewinds rewinds,
+            DataLosses dataLosses,
             Idempotency idempotency,
             StoredAnswers answers,
             TransactionOperations transaction) {
         this.claims = claims;
         this.campaigns = campaigns;
         this.age = age;
-        this.rewinds = rewinds;
+        this.dataLosses = dataLosses;
         this.idempotency = idempotency;
         this.answers = answers;
         this.transaction = transaction;
@@ -87,7 +87,7 @@ class CampaignClaims implements EntryApi<Claim> {
             @Nullable Instant arrivedAt) {
         age.requireForCatalogue(caller);
         caller.requireConfirmedEmail();
-        if (rewinds.open().isPresent()) {
+        if (dataLosses.open().isPresent()) {
             throw new ProblemException(
                     CommonProblem.SELLING_STOPPED,
                     "Coupons cannot be claimed until the shop's staff have checked its records; try again later");

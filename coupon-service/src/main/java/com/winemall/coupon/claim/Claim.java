@@ -1,7 +1,7 @@
 package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.idempotency.IdempotencyKey;
+import com.winemall.starter.web.idempotency.IdempotencyKey;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

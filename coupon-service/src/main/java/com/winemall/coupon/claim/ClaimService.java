@@ -12,7 +12,7 @@ import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.proof.AdmissionReceipts;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,14 +31,14 @@ public class ClaimService {
     private final Coupons coupons;
     private final Campaigns campaigns;
     private final AdmissionReceipts receipts;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     ClaimService(
             AdmissionService admissions,
             Coupons coupons,
             Campaigns campaigns,
             AdmissionReceipts receipts,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.admissions = admissions;
         this.coupons = coupons;
         this.campaigns = campaigns;

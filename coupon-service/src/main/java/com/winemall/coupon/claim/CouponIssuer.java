@@ -15,7 +15,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package com.winemall.coupon.claim;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.code.Code;
-import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.database.commit.AfterCommit;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package com.winemall.coupon.claim;
 
-import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;

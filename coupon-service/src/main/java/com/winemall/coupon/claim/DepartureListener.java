@@ -5,7 +5,7 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.admission.Departures;
-import com.winemall.starter.idempotency.Leftovers;
+import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -15,12 +15,12 @@ import org.springframework.stereotype.Component;
 class DepartureListener extends BatchListener<UserEvent> {
 
     private final Departures departures;
-    private final Leftovers leftovers;
+    private final PersonalDataEraser eraser;
 
-    DepartureListener(Departures departures, Leftovers leftovers) {
+    DepartureListener(Departures departures, PersonalDataEraser eraser) {
         super(Topics.USER_EVENTS, "queues");
         this.departures = departures;
-        this.leftovers = leftovers;
+        this.eraser = eraser;
     }
 
     @Override
@@ -31,6 +31,6 @@ class DepartureListener extends BatchListener<UserEvent> {
     @Override
     protected void handle(List<UserEvent> events) {
         departures.add(events.stream().map(event -> event.customerId().value()).toList());
-        leftovers.erase(events.stream().map(UserEvent::customerId).toList());
+        eraser.erase(events.stream().map(UserEvent::customerId).toList());
     }
 }

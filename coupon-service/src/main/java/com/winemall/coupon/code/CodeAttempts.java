@@ -1,12 +1,12 @@
 package com.winemall.coupon.code;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.ints;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.springframework.validation.annotation.Validated;
 /// customer and for the client's network, over ten minutes. A right code does not reset the count:
 /// otherwise one coupon would be enough to guess without a limit.
 @Component
-public class CodeAttempts implements KeepsRows {
+public class CodeAttempts implements RetentionPolicyProvider {
 
     private static final int PER_CUSTOMER_MAX = 10;
     private static final Duration PERIOD = Duration.ofMinutes(10);
@@ -119,8 +119,8 @@ public class CodeAttempts implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("code_guess", "since <= :before", PERIOD));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(RetentionPolicy.forTable("code_guess", "since <= :before", PERIOD));
     }
 
     private static @Nullable OffsetDateTime begin(Instant now) {

@@ -5,10 +5,10 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.CouponReply;
+import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
-import com.winemall.starter.rewind.Rewinds;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -17,11 +17,11 @@ import org.springframework.stereotype.Component;
 class CouponCommandListener implements PollListener<CouponCommand> {
 
     private final CouponCommandHandler handler;
-    private final Rewinds rewinds;
+    private final DataLosses dataLosses;
 
-    CouponCommandListener(CouponCommandHandler handler, Rewinds rewinds) {
+    CouponCommandListener(CouponCommandHandler handler, DataLosses dataLosses) {
         this.handler = handler;
-        this.rewinds = rewinds;
+        this.dataLosses = dataLosses;
     }
 
     @Override
@@ -39,7 +39,7 @@ class CouponCommandListener implements PollListener<CouponCommand> {
     @Override
     public List<Outgoing> onPoll(List<Received<CouponCommand>> poll) {
         return answer(
-                rewinds.checkInTransaction()
+                dataLosses.checkInTransaction()
                         ? poll.stream()
                                 .filter(it -> !(it.message() instanceof RedeemCoupon))
                                 .toList()

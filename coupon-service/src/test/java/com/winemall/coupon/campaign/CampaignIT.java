@@ -6,7 +6,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.Api;
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,9 +27,9 @@ class CampaignIT {
 
     private final Mall mall;
     private final TestClock clock;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
-    CampaignIT(Mall mall, TestClock clock, FreshIds ids) {
+    CampaignIT(Mall mall, TestClock clock, IdGenerator ids) {
         this.mall = mall;
         this.clock = clock;
         this.ids = ids;

@@ -21,7 +21,7 @@ import com.winemall.coupon.code.Code;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class ClaimIT {
     private final JdbcClient jdbc;
     private final StringRedisTemplate redis;
     private final TestClock clock;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     ClaimIT(
             Mall mall,
@@ -74,7 +74,7 @@ class ClaimIT {
             JdbcClient jdbc,
             StringRedisTemplate redis,
             TestClock clock,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.mall = mall;
         this.pools = pools;
         this.claims = claims;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.ShopService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.constantpool.MemberRefEntry;

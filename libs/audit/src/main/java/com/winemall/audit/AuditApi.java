@@ -1,6 +1,6 @@
 package com.winemall.audit;
 
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package com.winemall.audit;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.sql.Array;

@@ -1,6 +1,6 @@
 package com.winemall.audit;
 
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.List;
@@ -23,9 +23,9 @@ public interface RepairApi {
             @PathVariable String version,
             @Valid @RequestBody NamedFinding finding);
 
-    /// Runs the [CopyRepair] with this name.
+    /// Runs the [Resync] with this name.
     @PostExchange("/repairs/copies/{name}")
-    void mend(@PathVariable String name, @Valid @RequestBody CopyRepair.Gap gap);
+    void mend(@PathVariable String name, @Valid @RequestBody Resync.Gap gap);
 
     record NamedFinding(@NotNull AuditRule rule, @NotNull UUID subject) {}
 }

@@ -12,10 +12,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RepairController implements RepairApi {
 
-    private final ObjectProvider<CopyRepair> copies;
+    private final ObjectProvider<Resync> copies;
     private final Repairs repairs;
 
-    RepairController(ObjectProvider<CopyRepair> copies, Repairs repairs) {
+    RepairController(ObjectProvider<Resync> copies, Repairs repairs) {
         this.copies = copies;
         this.repairs = repairs;
     }
@@ -37,7 +37,7 @@ class RepairController implements RepairApi {
 
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    public void mend(String name, CopyRepair.Gap gap) {
+    public void mend(String name, Resync.Gap gap) {
         copies.stream()
                 .filter(repair -> repair.name().equals(name))
                 .findAny()

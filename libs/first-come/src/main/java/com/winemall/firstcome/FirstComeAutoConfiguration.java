@@ -29,7 +29,7 @@ import com.winemall.firstcome.upkeep.ReconcilerWorker;
 import com.winemall.redis.Redis;
 import com.winemall.redis.RedisConfiguration;
 import com.winemall.starter.ServiceAutoConfiguration;
-import com.winemall.starter.database.ServerClock;
+import com.winemall.starter.monitoring.ServerClock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -8,7 +8,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
-import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.security.AccessRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.test.RunningClock;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.redis.Redis;
-import com.winemall.starter.messaging.Outage;
+import com.winemall.starter.Outage;
 import com.winemall.test.ReplicatedValkey;
 import com.winemall.test.ReplicatedValkey.Mode;
 import com.winemall.test.ServiceTest;

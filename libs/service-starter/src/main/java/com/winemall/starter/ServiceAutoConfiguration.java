@@ -27,7 +27,7 @@ public class ServiceAutoConfiguration {
     /// Other services read from the id of an order when it was placed, so ids have the clock's
     /// time.
     @Bean
-    FreshIds freshIds(Clock clock) {
+    IdGenerator idGenerator(Clock clock) {
         return new TimeOrderedEpochFactory(clock)::create;
     }
 

@@ -11,11 +11,10 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.embedded.KafkaCluster;
+import com.winemall.starter.database.dataloss.PublishedHeartbeats;
 import com.winemall.starter.messaging.MessagePublisher;
-import com.winemall.starter.messaging.Outage;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.rewind.PublishedMarks;
+import com.winemall.starter.messaging.outbox.Outbox;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -131,8 +130,8 @@ class KafkaClusterIT {
             soon().untilAsserted(() -> assertThat(records(REPLIES, 0, 1)).isPositive());
             soon().untilAsserted(() ->
                     assertThat(
-                                    service.getBean(PublishedMarks.class)
-                                            .rewindsOf(List.of("early-service")))
+                                    service.getBean(PublishedHeartbeats.class)
+                                            .dataLossesOf(List.of("early-service")))
                             .containsKey("early-service"));
             assertThat(records(COMMANDS + ".notes.dlt", 0, 1)).isZero();
             assertThat(livenessIn(Duration.ZERO, service)).isEqualTo(200);

@@ -2,7 +2,7 @@ package com.winemall.notification.announcement;
 
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.MailQueries.Delivery;
-import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

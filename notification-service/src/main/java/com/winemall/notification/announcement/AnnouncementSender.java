@@ -1,6 +1,6 @@
 package com.winemall.notification.announcement;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.announcement.Announcement.Progress;
@@ -12,7 +12,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// unique for its cause and customer. So a step that is repeated after a crash, or that two
 /// instances take, writes no second mail.
 @Component
-class AnnouncementSender extends LeasedCalls<AnnouncementId> {
+class AnnouncementSender extends LeasedJob<AnnouncementId> {
 
     private static final Logger log = LoggerFactory.getLogger(AnnouncementSender.class);
 
@@ -46,7 +46,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
     private final JdbcClient jdbc;
     private final Announcements announcements;
     private final AnnouncedSales announced;
-    private final Contents contents;
+    private final AnnouncementContents contents;
     private final Audience audience;
     private final Mails mails;
     private final MailQueries queries;
@@ -58,7 +58,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
             JdbcClient jdbc,
             Announcements announcements,
             AnnouncedSales announced,
-            Contents contents,
+            AnnouncementContents contents,
             Audience audience,
             Mails mails,
             MailQueries queries,

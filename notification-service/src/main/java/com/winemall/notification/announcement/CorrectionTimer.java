@@ -12,7 +12,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.Messages;
-import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.List;
@@ -89,7 +89,7 @@ public class CorrectionTimer {
         if (wines.isEmpty()) {
             return Optional.empty();
         }
-        var times = Contents.announced(sale);
+        var times = AnnouncementContents.announced(sale);
         return Optional.of(
                 new NoticeMail.Announcement(
                         TEXTS.inAllLanguages("moved.subject", times.titleWith(wines)),

@@ -8,14 +8,14 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.notification.template.MailTexts;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.ShopUrl;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -55,22 +55,22 @@ import org.springframework.web.bind.annotation.RestController;
 class DraftController {
 
     private final Announcements announcements;
-    private final Contents contents;
+    private final AnnouncementContents contents;
     private final MailTexts texts;
     private final Mails mails;
     private final Idempotency idempotency;
     private final TransactionOperations transaction;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final ShopUrl url;
 
     DraftController(
             Announcements announcements,
-            Contents contents,
+            AnnouncementContents contents,
             MailTexts texts,
             Mails mails,
             Idempotency idempotency,
             TransactionOperations transaction,
-            FreshIds ids,
+            IdGenerator ids,
             ShopUrl url) {
         this.announcements = announcements;
         this.contents = contents;

@@ -40,16 +40,16 @@ class SendingController {
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
     private final Announcements announcements;
-    private final Contents contents;
-    private final Estimates estimates;
+    private final AnnouncementContents contents;
+    private final SendingEstimates estimates;
     private final CurrentSettings shop;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     SendingController(
             Announcements announcements,
-            Contents contents,
-            Estimates estimates,
+            AnnouncementContents contents,
+            SendingEstimates estimates,
             CurrentSettings shop,
             TransactionOperations transaction,
             Clock clock) {
@@ -63,7 +63,7 @@ class SendingController {
 
     @Operation(summary = "Find out who would get an announcement, and how long that would take")
     @GetMapping("/estimate")
-    Estimates.Estimate estimate(
+    SendingEstimates.Estimate estimate(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable Instant sendAt) {
         var announcement = found(id);
         return estimates.of(

@@ -1,14 +1,14 @@
 package com.winemall.notification.bounce;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.sending.Bounces;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -24,17 +24,18 @@ import org.springframework.transaction.annotation.Transactional;
 /// for as long as the messages are accepted, so that a replayed message cannot bring back a lifted
 /// suppression.
 @Component
-class FeedbackHandler implements Bounces, KeepsRows {
+class FeedbackHandler implements Bounces, RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(FeedbackHandler.class);
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Mails mails;
     private final MeterRegistry meters;
     private final Clock clock;
 
-    FeedbackHandler(JdbcClient jdbc, FreshIds ids, Mails mails, MeterRegistry meters, Clock clock) {
+    FeedbackHandler(
+            JdbcClient jdbc, IdGenerator ids, Mails mails, MeterRegistry meters, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.mails = mails;
@@ -120,9 +121,9 @@ class FeedbackHandler implements Bounces, KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
+    public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                OldRows.in(
+                RetentionPolicy.forTable(
                         "sns_message",
                         "received_at < :before",
                         SnsMessages.AGE_MAX.multipliedBy(2)));

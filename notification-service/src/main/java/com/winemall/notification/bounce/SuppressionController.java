@@ -1,6 +1,6 @@
 package com.winemall.notification.bounce;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailId;

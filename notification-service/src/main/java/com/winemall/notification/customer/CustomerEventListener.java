@@ -15,7 +15,7 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.Reminders;
 import com.winemall.notification.restock.RestockSubscriptions;
 import com.winemall.notification.webhook.CustomerWebhooks;
-import com.winemall.starter.idempotency.Leftovers;
+import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,20 +32,20 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     /// Article 62-2 of the decree to Korea's Network Act allows this long to confirm a decision.
     private static final Duration CONFIRMED_WITHIN = Duration.ofDays(14);
 
-    private final CustomerCopies customers;
+    private final CustomerReadModel customers;
     private final RestockSubscriptions subscriptions;
     private final Reminders reminders;
-    private final Leftovers leftovers;
+    private final PersonalDataEraser eraser;
     private final Mails mails;
     private final MailRetention retention;
     private final MailLocks locks;
     private final CustomerWebhooks webhooks;
 
     CustomerEventListener(
-            CustomerCopies customers,
+            CustomerReadModel customers,
             RestockSubscriptions subscriptions,
             Reminders reminders,
-            Leftovers leftovers,
+            PersonalDataEraser eraser,
             Mails mails,
             MailRetention retention,
             MailLocks locks,
@@ -54,7 +54,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         this.customers = customers;
         this.subscriptions = subscriptions;
         this.reminders = reminders;
-        this.leftovers = leftovers;
+        this.eraser = eraser;
         this.mails = mails;
         this.retention = retention;
         this.locks = locks;
@@ -70,23 +70,23 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             locks.lockAll();
             webhooks.store(left);
         }
-        Map<CustomerId, CustomerCopy> newest = new HashMap<>();
+        Map<CustomerId, StoredCustomer> newest = new HashMap<>();
         events.stream()
-                .flatMap(CustomerCopy::of)
-                .sorted(comparingLong(CustomerCopy::version))
+                .flatMap(StoredCustomer::of)
+                .sorted(comparingLong(StoredCustomer::version))
                 .forEach(copy -> newest.put(copy.id(), copy));
         if (!newest.isEmpty()) {
             retention.forgetAddresses(
                     newest.values().stream()
-                            .filter(CustomerCopy::hasLeft)
-                            .map(CustomerCopy::id)
+                            .filter(StoredCustomer::hasLeft)
+                            .map(StoredCustomer::id)
                             .toList());
             var changed = customers.store(newest.values());
             subscriptions.delete(changed.left());
             reminders.delete(changed.left());
             mails.release(changed.reachable());
             mails.drop(changed.left());
-            leftovers.erase(changed.left());
+            eraser.erase(changed.left());
         }
         mails.write(events.stream().flatMap(this::mails).toList());
     }

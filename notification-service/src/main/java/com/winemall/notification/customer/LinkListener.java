@@ -25,12 +25,12 @@ class LinkListener extends MailListener<LinkRequest> {
 
     private final AdministratorNotices notices;
     private final Mails mails;
-    private final CustomerCopies customers;
+    private final CustomerReadModel customers;
 
     LinkListener(
             AdministratorNotices notices,
             Mails mails,
-            CustomerCopies customers,
+            CustomerReadModel customers,
             MailRetention retention) {
         super(Topics.USER_LINKS, "links", retention);
         this.notices = notices;

@@ -1,14 +1,14 @@
 package com.winemall.notification.deadletters;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.content.StaffMail.DeadLetters;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.deadletter.WaitingLettersApi;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.messaging.deadletter.WaitingLettersApi;
 import jakarta.validation.constraints.NotBlank;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package com.winemall.notification.lookup;
 
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.starter.calls.api.SaleLookup;
-import com.winemall.starter.calls.api.WineLookup;
+import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.WineLookup;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

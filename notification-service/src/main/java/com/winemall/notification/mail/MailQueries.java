@@ -1,13 +1,13 @@
 package com.winemall.notification.mail;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.notification.content.MailKind;
+import com.winemall.starter.web.CachedValue;
 import com.winemall.starter.web.Paging;
-import com.winemall.starter.web.Reused;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ public class MailQueries {
             """;
 
     private final JdbcClient jdbc;
-    private final Reused<Long> total = new Reused<>();
+    private final CachedValue<Long> total = new CachedValue<>();
     private final Clock clock;
 
     MailQueries(JdbcClient jdbc, Clock clock) {

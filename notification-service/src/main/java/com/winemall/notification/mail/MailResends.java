@@ -1,6 +1,6 @@
 package com.winemall.notification.mail;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;

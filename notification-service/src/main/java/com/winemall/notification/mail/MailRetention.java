@@ -1,13 +1,13 @@
 package com.winemall.notification.mail;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailKind;
 import com.winemall.settings.Retention;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 /// Deletes old mails and the addresses of former customers. Mails about orders are kept longer than
 /// others, because they are part of a contract.
 @Component
-public class MailRetention implements KeepsRows {
+public class MailRetention implements RetentionPolicyProvider {
 
     /// The SQL expression for the `facts` of a mail to a former customer. It removes the delivery
     /// address and the message that staff wrote about a cancellation.
@@ -107,9 +107,9 @@ public class MailRetention implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
+    public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                OldRows.removedBy(
+                RetentionPolicy.removedBy(
                                 (_, before, max) ->
                                         deleteMails(
                                                 clock.instant().minus(retention.contracts()),

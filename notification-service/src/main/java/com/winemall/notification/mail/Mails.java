@@ -1,12 +1,12 @@
 package com.winemall.notification.mail;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -35,11 +35,11 @@ public class Mails {
             """;
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final JsonMapper json = JsonMapper.builder().build();
     private final Clock clock;
 
-    Mails(JdbcClient jdbc, FreshIds ids, Clock clock) {
+    Mails(JdbcClient jdbc, IdGenerator ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.clock = clock;

@@ -1,7 +1,7 @@
 package com.winemall.notification.mail;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
@@ -9,8 +9,8 @@ import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.notification.content.MailKind;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Withdraws, postpones and corrects the mails that ask a customer to pay or to collect an order,
 /// while they wait. The caller holds the lock of [MailLocks.Group#ORDERS].
 @Repository
-public class OrderReminders implements KeepsRows {
+public class OrderReminders implements RetentionPolicyProvider {
 
     /// The kinds that say "Please complete your payment", as an SQL list.
     private static final String REQUESTS_TO_PAY = "'ORDER_ACCEPTED', 'RESERVATION_SERVED'";
@@ -240,7 +240,9 @@ public class OrderReminders implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("settled_cause", "settled_at < :before", SETTLED_KEPT_FOR));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable(
+                        "settled_cause", "settled_at < :before", SETTLED_KEPT_FOR));
     }
 }

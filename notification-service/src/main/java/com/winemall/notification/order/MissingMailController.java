@@ -1,7 +1,7 @@
 package com.winemall.notification.order;
 
 import com.winemall.audit.order.MissingMailApi;
-import com.winemall.audit.order.RestatedEvent;
+import com.winemall.audit.order.RepublishedEvent;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionOperations;
@@ -21,7 +21,7 @@ class MissingMailController implements MissingMailApi {
 
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    public void write(List<RestatedEvent> events) {
+    public void write(List<RepublishedEvent> events) {
         transaction.executeWithoutResult(_ -> progress.writeMissing(events));
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.notification.order;
 
-import com.winemall.audit.order.RestatedEvent;
+import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PricedLine;
@@ -201,7 +201,7 @@ final class OrderMails {
 
     /// A restated event has the order's present version, which another mail may have in its cause.
     /// So the audit's name for the mail takes the place of the version.
-    static String causeOf(RestatedEvent restated) {
+    static String causeOf(RepublishedEvent restated) {
         var event = restated.event();
         var order = event.orderId().toString();
         return causeOf(event).equals(order)

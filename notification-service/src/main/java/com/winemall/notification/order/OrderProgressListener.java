@@ -1,6 +1,6 @@
 package com.winemall.notification.order;
 
-import com.winemall.audit.order.RestatedEvent;
+import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
@@ -106,9 +106,9 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     /// Writes the customers' mails for events that never arrived, and makes up for what these
     /// events do to reminders.
-    void writeMissing(List<RestatedEvent> restated) {
+    void writeMissing(List<RepublishedEvent> restated) {
         locks.lock(MailLocks.Group.ORDERS);
-        var events = restated.stream().map(RestatedEvent::event).toList();
+        var events = restated.stream().map(RepublishedEvent::event).toList();
         settle(events);
         mails.write(
                 restated.stream()

@@ -1,7 +1,7 @@
 package com.winemall.notification.order;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
@@ -9,9 +9,9 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Mail;
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 /// Tells order-service when the mail to the winner of a ballot has left, because the time to pay
 /// starts then. A mail that will never leave is reported, too, so that the bottles move on.
 @Component
-class WinnersMails implements DueRows {
+class WinnersMails implements PollingJob {
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
@@ -51,7 +51,7 @@ class WinnersMails implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "winners-mails";
     }
 

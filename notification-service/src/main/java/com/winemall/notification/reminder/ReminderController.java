@@ -3,7 +3,7 @@ package com.winemall.notification.reminder;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.lookup.Lookups;
-import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;

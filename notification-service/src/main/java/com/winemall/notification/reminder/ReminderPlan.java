@@ -8,7 +8,7 @@ import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
-import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package com.winemall.notification.reminder;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
@@ -10,7 +10,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
-import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.tokens.Grade;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,14 +1,14 @@
 package com.winemall.notification.reminder;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.calls.api.SaleLookup;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.ProblemException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 /// `expected_rush`, so that all instances report the same, also while order-service is too busy to
 /// answer, and after a release has ended and its reminders are deleted.
 @Component
-public class RushGauges implements KeepsRows {
+public class RushGauges implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(RushGauges.class);
 
@@ -84,8 +84,9 @@ public class RushGauges implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("expected_rush", "ends_at < :before", Duration.ZERO));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("expected_rush", "ends_at < :before", Duration.ZERO));
     }
 
     private void storeIfNear(SaleLookup release) {

@@ -99,13 +99,13 @@ public class RestockNotices {
     ///
     /// @param canceled orders whose customers had not been told before
     public void outOfStock(Collection<OrderCanceled> canceled) {
-        var losses = canceled.stream().flatMap(order -> Loss.of(order).stream()).toList();
+        var losses = canceled.stream().flatMap(order -> LostSale.of(order).stream()).toList();
         if (losses.isEmpty() || !settings.subscribeOutOfStock()) {
             return;
         }
         var last =
                 subscriptions.lockLastRestocks(
-                        losses.stream().map(Loss::productId).collect(Collectors.toSet()));
+                        losses.stream().map(LostSale::productId).collect(Collectors.toSet()));
         var now = clock.instant();
         var mended =
                 losses.stream()
@@ -132,7 +132,7 @@ public class RestockNotices {
                     it ->
                             certainlyNew.contains(it.orderId())
                                     ? null
-                                    : Loss.orderedAt(it.orderId(), it.paymentDueAt()));
+                                    : LostSale.orderedAt(it.orderId(), it.paymentDueAt()));
         }
     }
 

@@ -1,10 +1,10 @@
 package com.winemall.notification.restock;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.ints;
-import static com.winemall.starter.jdbc.SqlArrays.longs;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
@@ -134,7 +134,7 @@ public class RestockSubscriptions {
     ///
     /// @param mended the losses of products that have come back since; a mail is counted for them
     /// @return new subscriptions for which a mail was counted
-    List<Loss> subscribe(List<Loss> losses, Set<Loss> mended) {
+    List<LostSale> subscribe(List<LostSale> losses, Set<LostSale> mended) {
         return jdbc.sql(
                         """
                         with subscribed as (
@@ -158,11 +158,11 @@ public class RestockSubscriptions {
                         where mails > 0
                         """)
                 .param("now", utc(clock.instant()))
-                .param("products", texts(losses, Loss::productId))
-                .param("customers", texts(losses, Loss::customerId))
-                .param("times", texts(losses, Loss::orderedAt))
+                .param("products", texts(losses, LostSale::productId))
+                .param("customers", texts(losses, LostSale::customerId))
+                .param("times", texts(losses, LostSale::orderedAt))
                 .param("mails", ints(losses, loss -> mended.contains(loss) ? 1 : 0))
-                .query(new SimplePropertyRowMapper<>(Loss.class))
+                .query(new SimplePropertyRowMapper<>(LostSale.class))
                 .list();
     }
 

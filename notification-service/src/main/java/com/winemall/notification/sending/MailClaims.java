@@ -1,8 +1,8 @@
 package com.winemall.notification.sending;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.longs;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailKind;
@@ -46,16 +46,16 @@ class MailClaims {
     private final JdbcClient jdbc;
     private final MailSettings settings;
     private final CurrentSettings shop;
-    private final Pace pace;
-    private final MailAllowances allowances;
+    private final SendRateLimit pace;
+    private final MailQuotas allowances;
     private final Clock clock;
 
     MailClaims(JdbcClient jdbc, MailSettings settings, CurrentSettings shop, Clock clock) {
         this.jdbc = jdbc;
         this.settings = settings;
         this.shop = shop;
-        this.pace = new Pace(settings.perSecond(), SLOTS_AHEAD);
-        this.allowances = new MailAllowances(jdbc, settings, clock);
+        this.pace = new SendRateLimit(settings.perSecond(), SLOTS_AHEAD);
+        this.allowances = new MailQuotas(jdbc, settings, clock);
         this.clock = clock;
     }
 

@@ -2,8 +2,8 @@ package com.winemall.notification.sending;
 
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.sending.MailClaims.Attempt;
-import com.winemall.starter.commit.GroupCommit;
-import com.winemall.starter.commit.Linger;
+import com.winemall.starter.database.commit.GroupCommit;
+import com.winemall.starter.database.commit.Linger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -5,8 +5,8 @@ import com.winemall.notification.provider.Email;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.sending.MailClaims.Attempt;
-import com.winemall.starter.commit.GroupCommit;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.database.commit.GroupCommit;
+import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 /// operator sends it again. A mail whose instance crashes before the call is sent when its lease
 /// ends.
 @Component
-class MailSender extends LeasedCalls<ClaimedMail> {
+class MailSender extends LeasedJob<ClaimedMail> {
 
     static final int CALLS_MAX = 256;
 

@@ -2,7 +2,7 @@ package com.winemall.notification.sending;
 
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /// Finds the mails that are in doubt, and those whose address is known by now.
 @Component
-class MailSweeper implements DueRows {
+class MailSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(MailSweeper.class);
 
@@ -25,7 +25,7 @@ class MailSweeper implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "mail-sweeper";
     }
 

@@ -93,7 +93,7 @@ final class MailTemplates {
         var key = language.code() + "/" + file;
         var source = SOURCES.get(key);
         if (source == null) {
-            source = Styles.inline(read(file));
+            source = StyleInliner.inline(read(file));
             SOURCES.put(key, source);
         }
         return source;

@@ -1,10 +1,10 @@
 package com.winemall.notification.webhook;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;
@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The stored events of each endpoint.
 @Component
-class Deliveries implements KeepsRows {
+class Deliveries implements RetentionPolicyProvider {
 
     static final Duration RETRIED_FOR = Duration.ofDays(5);
     static final Duration KEPT_FOR = Duration.ofDays(30);
@@ -199,10 +199,11 @@ class Deliveries implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
+    public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                OldRows.removedBy((_, before, max) -> giveUp(before, max), RETRIED_FOR),
-                OldRows.in("webhook_delivery", "queued_at < :before", KEPT_FOR).rarely());
+                RetentionPolicy.removedBy((_, before, max) -> giveUp(before, max), RETRIED_FOR),
+                RetentionPolicy.forTable("webhook_delivery", "queued_at < :before", KEPT_FOR)
+                        .rarely());
     }
 
     private int giveUp(Instant before, int max) {

@@ -1,10 +1,10 @@
 package com.winemall.notification.webhook;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.lookup.Lookups;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// runs become one event, and neither an order nor a sale has to send a message for it. A topic is
 /// read only while an endpoint wants it.
 @Component
-class SnapshotTimer extends LeasedCalls<SnapshotTimer.Snapshot> {
+class SnapshotTimer extends LeasedJob<SnapshotTimer.Snapshot> {
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotTimer.class);
 
@@ -37,7 +37,7 @@ class SnapshotTimer extends LeasedCalls<SnapshotTimer.Snapshot> {
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
     private final JsonMapper json;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     SnapshotTimer(
@@ -46,7 +46,7 @@ class SnapshotTimer extends LeasedCalls<SnapshotTimer.Snapshot> {
             JdbcClient jdbc,
             TransactionOperations transaction,
             JsonMapper json,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         super("webhook-snapshots", 2, PERIOD, clock);
         this.lookups = lookups;

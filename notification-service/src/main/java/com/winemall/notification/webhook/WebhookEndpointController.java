@@ -4,7 +4,7 @@ import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.StaffMail.SecurityNotice;
 import com.winemall.notification.staff.AdministratorNotices;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
 import com.winemall.starter.web.Caller;
@@ -46,7 +46,7 @@ class WebhookEndpointController {
     private final Deliveries deliveries;
     private final WebhookClient client;
     private final TransactionOperations transaction;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     WebhookEndpointController(
             AdministratorNotices notices,
@@ -55,7 +55,7 @@ class WebhookEndpointController {
             Deliveries deliveries,
             WebhookClient client,
             TransactionOperations transaction,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.notices = notices;
         this.clock = clock;
         this.endpoints = endpoints;

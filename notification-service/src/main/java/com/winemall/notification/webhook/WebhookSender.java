@@ -3,8 +3,8 @@ package com.winemall.notification.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.notification.staff.AdministratorNotices;
+import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.secret.WebhookSignatures;
-import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// a time and never waits for another one. The first failure ends an endpoint's turn, so a dead one
 /// costs the same few calls however many events wait for it.
 @Component
-class WebhookSender extends LeasedCalls<Endpoints.Leased> {
+class WebhookSender extends LeasedJob<Endpoints.Leased> {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookSender.class);
 

@@ -26,7 +26,7 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.starter.timer.Housekeeping;
+import com.winemall.starter.jobs.Housekeeping;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;

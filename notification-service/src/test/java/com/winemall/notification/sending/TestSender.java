@@ -6,7 +6,7 @@ import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.sending.MailClaims.Attempt;
 import com.winemall.notification.template.TestEmails;
-import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -25,7 +25,7 @@ import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
-import com.winemall.starter.calls.api.WineLookup;
+import com.winemall.starter.clients.api.WineLookup;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;

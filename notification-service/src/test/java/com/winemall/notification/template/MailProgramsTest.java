@@ -67,7 +67,7 @@ class MailProgramsTest {
         var all = new StringBuilder();
         try (var files = Files.walk(Path.of("src/main/resources/mail"))) {
             for (var file : files.filter(it -> it.toString().endsWith(".html")).toList()) {
-                all.append(Styles.inline(Files.readString(file)).replace("{{<", "{{"));
+                all.append(StyleInliner.inline(Files.readString(file)).replace("{{<", "{{"));
             }
         }
         return all.toString();

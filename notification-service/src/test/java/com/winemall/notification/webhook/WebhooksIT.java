@@ -13,7 +13,7 @@ import com.winemall.notification.staff.AdministratorNotices;
 import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.calls.api.StockLookupApi.WineStock;
+import com.winemall.starter.clients.api.StockLookupApi.WineStock;
 import com.winemall.starter.messaging.Received;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
@@ -400,7 +400,7 @@ class WebhooksIT {
     private void age(Duration by) {
         clock.advance(by);
         deliveries
-                .oldRows()
+                .retentionPolicies()
                 .forEach(it ->
                         it.removal()
                                 .remove(database.jdbc, clock.instant().minus(it.keptFor()), 100));

@@ -3,9 +3,9 @@ package com.winemall.orchestrator.audit;
 import com.winemall.audit.Check;
 import com.winemall.audit.Comparison;
 import com.winemall.audit.order.DoubtsApi;
-import com.winemall.audit.order.NoticedRewind;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.audit.order.NoticedDataLoss;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -43,13 +43,13 @@ class AuditConclusion {
     /// hold the orders that are in doubt. After a rewind, that lets the other orders leave again.
     ///
     /// @return the checks without the violations that operators have acknowledged
-    List<Check> draw(Scope scope, List<Check> ofOthers, String authorization) {
+    List<Check> draw(AuditScope scope, List<Check> ofOthers, String authorization) {
         List<Check> checks = new ArrayList<>(ofOthers);
         ownChecks.forEach(it -> checks.add(it.compare()));
         List<Check> judged = new ArrayList<>(findings.record(scope, checks));
         progress.advance(scope, checks);
-        Set<NoticedRewind> audited =
-                AuditProgress.nameAllOrdersInDoubt(checks) ? scope.rewinds() : Set.of();
+        Set<NoticedDataLoss> audited =
+                AuditProgress.nameAllOrdersInDoubt(checks) ? scope.dataLosses() : Set.of();
         try {
             clients.withToken(DoubtsApi.class, ShopService.ORDERS, authorization)
                     .replace(findings.doubts(audited));

@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.audit;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -13,9 +13,9 @@ import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
 import com.winemall.audit.order.Doubts;
-import com.winemall.audit.order.NoticedRewind;
+import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.contracts.OrderId;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -50,10 +50,10 @@ class AuditFindings {
                     + OF_KNOWN_RULES;
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
-    AuditFindings(JdbcClient jdbc, FreshIds ids, Clock clock) {
+    AuditFindings(JdbcClient jdbc, IdGenerator ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.clock = clock;
@@ -65,14 +65,14 @@ class AuditFindings {
     ///
     /// @return the checks without the violations that operators have acknowledged
     @Transactional
-    List<Check> record(Scope scope, List<Check> checks) {
+    List<Check> record(AuditScope scope, List<Check> checks) {
         // Two audits that end at the same time would otherwise deadlock.
         jdbc.sql("select id from shop_audit for update").query(Boolean.class).single();
         var before = unresolved();
         return checks.stream().map(check -> record(scope, check, before)).toList();
     }
 
-    private Check record(Scope scope, Check check, List<Finding> before) {
+    private Check record(AuditScope scope, Check check, List<Finding> before) {
         var known = before.stream().filter(it -> it.ruleId() == check.ruleId()).toList();
         var offenders = check.offenders();
         if (offenders == null) {
@@ -122,7 +122,7 @@ class AuditFindings {
                 .update();
     }
 
-    private void resolveExcept(List<Finding> known, Set<UUID> subjects, Scope scope) {
+    private void resolveExcept(List<Finding> known, Set<UUID> subjects, AuditScope scope) {
         var resolved =
                 known.stream()
                         .filter(it -> !subjects.contains(it.subject()) && scope.covers(it))
@@ -140,7 +140,7 @@ class AuditFindings {
         return jdbc.sql(SELECT + "and resolved_at is null").query(AuditFindings::read).list();
     }
 
-    Doubts doubts(Set<NoticedRewind> audited) {
+    Doubts doubts(Set<NoticedDataLoss> audited) {
         var unresolved = unresolved();
         return new Doubts(
                 orders(unresolved, Finding::holdsOrder),

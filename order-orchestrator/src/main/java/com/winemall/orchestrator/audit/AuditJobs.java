@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import java.time.Clock;
@@ -52,7 +52,7 @@ class AuditJobs {
     /// @param isScheduled whether scheduled audits are turned on
     /// @return empty if there is none, or another run has the lease
     Optional<Job> claim(boolean isScheduled, AuditTiming timing) {
-        var isAfterRewind = !timing.rewinds().isEmpty();
+        var isAfterDataLoss = !timing.dataLosses().isEmpty();
         return jdbc.sql(
                         """
                         update shop_audit
@@ -66,14 +66,16 @@ class AuditJobs {
                         where leased_until <= now()
                           and (running is not null
                                or requested is not null
-                               or :isAfterRewind and leased_until <= now() - :distance::interval
+                               or :isAfterDataLoss and leased_until <= now() - :distance::interval
                                or :isScheduled and due_at <= :now
                                   and (is_awaited or due_at <= :now - :postponement::interval))
                         returning lease, running
                         """)
-                .param("least", (isAfterRewind ? AuditKind.EVERYTHING : AuditKind.SCHEDULED).name())
+                .param(
+                        "least",
+                        (isAfterDataLoss ? AuditKind.EVERYTHING : AuditKind.SCHEDULED).name())
                 .param("lease", LEASE.toString())
-                .param("isAfterRewind", isAfterRewind)
+                .param("isAfterDataLoss", isAfterDataLoss)
                 .param("distance", AuditResults.RECHECK_DELAY.toString())
                 .param("isScheduled", isScheduled)
                 .param("now", utc(clock.instant()))

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import com.winemall.audit.Check;
 import com.winemall.audit.SubjectKind;
-import com.winemall.audit.order.NoticedRewind;
+import com.winemall.audit.order.NoticedDataLoss;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -33,17 +33,17 @@ class AuditProgress {
         this.clock = clock;
     }
 
-    Scope everything() {
+    AuditScope everything() {
         return everythingAfter(Set.of());
     }
 
-    Scope everythingAfter(Set<NoticedRewind> rewinds) {
-        return new Scope.Everything(clock.instant(), findings.unresolved(), rewinds);
+    AuditScope everythingAfter(Set<NoticedDataLoss> dataLosses) {
+        return new AuditScope.Everything(clock.instant(), findings.unresolved(), dataLosses);
     }
 
     /// What has changed since the last run, and what the open findings name. If that cannot be
     /// said, it is everything.
-    Scope changes() {
+    AuditScope changes() {
         var checkedUntil =
                 jdbc.sql("select checked_until from shop_audit")
                         .query(OffsetDateTime.class)
@@ -54,9 +54,9 @@ class AuditProgress {
                         .filter(finding -> finding.acknowledgement() == null)
                         .map(Finding::subject)
                         .collect(toSet());
-        return checkedUntil.isEmpty() || suspects.size() > Selection.IDS_MAX
+        return checkedUntil.isEmpty() || suspects.size() > FactFilter.IDS_MAX
                 ? everything()
-                : new Scope.Changes(
+                : new AuditScope.Changes(
                         clock.instant(),
                         checkedUntil.get().toInstant().minus(OVERLAP),
                         suspects,
@@ -66,14 +66,14 @@ class AuditProgress {
     /// Records a run whose findings are stored. If a rule could not be checked, the run does not
     /// count, and the next one covers the same changes again. If a rule has more violations than it
     /// names, only a run over everything finds the others again.
-    void advance(Scope scope, List<Check> checks) {
+    void advance(AuditScope scope, List<Check> checks) {
         if (checks.stream().anyMatch(AuditProgress::leavesViolationsOut)) {
             jdbc.sql("update shop_audit set checked_until = null").update();
         } else if (checks.stream().allMatch(AuditProgress::hasRun)) {
             jdbc.sql(
                             "update shop_audit set checked_until = :until where :all or checked_until is not null")
                     .param("until", scope.startedAt().atOffset(ZoneOffset.UTC))
-                    .param("all", scope instanceof Scope.Everything)
+                    .param("all", scope instanceof AuditScope.Everything)
                     .update();
         }
     }

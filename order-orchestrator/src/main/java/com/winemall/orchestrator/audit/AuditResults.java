@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.audit;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;

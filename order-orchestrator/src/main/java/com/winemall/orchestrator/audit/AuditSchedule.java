@@ -82,7 +82,7 @@ class AuditSchedule {
             var authorization = token.renewing();
             var scope =
                     job.kind() == AuditKind.EVERYTHING
-                            ? progress.everythingAfter(timing.rewinds())
+                            ? progress.everythingAfter(timing.dataLosses())
                             : progress.changes();
             var found = audit.runInBackground(authorization, scope, job.kind(), percent::set);
             if (!jobs.renew(job, percent.get())) {

@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.calls.api.AuditorApi;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import java.time.Clock;

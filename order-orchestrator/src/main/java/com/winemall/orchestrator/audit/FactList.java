@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.ShopService;
 
 /// A list that a service offers to the audit, ordered by id.
 ///

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.AuditApi;
-import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.clients.ServiceClients;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class FactReader {
     /// @throws RestClientException see [#page]
     <T> void forEachPage(
             FactList list,
-            Selection selection,
+            FactFilter selection,
             Class<T> type,
             Function<T, UUID> id,
             Consumer<List<T>> action) {
@@ -45,7 +45,8 @@ final class FactReader {
     /// Returns all selected rows by their ids.
     ///
     /// @throws RestClientException see [#page]
-    <T> Map<UUID, T> byId(FactList list, Selection selection, Class<T> type, Function<T, UUID> id) {
+    <T> Map<UUID, T> byId(
+            FactList list, FactFilter selection, Class<T> type, Function<T, UUID> id) {
         Map<UUID, T> all = new HashMap<>();
         forEachPage(
                 list, selection, type, id, rows -> rows.forEach(it -> all.put(id.apply(it), it)));
@@ -55,7 +56,7 @@ final class FactReader {
     /// Returns the next selected rows after an id, or none at the end of the list.
     ///
     /// @throws RestClientException if the service does not answer, or its rows are not of this type
-    <T> List<T> page(FactList list, Selection selection, UUID after, Class<? extends T> type) {
+    <T> List<T> page(FactList list, FactFilter selection, UUID after, Class<? extends T> type) {
         var api = clients.withToken(AuditApi.class, list.service(), authorization.get());
         try {
             return selection.page(api, list.name(), after).stream()

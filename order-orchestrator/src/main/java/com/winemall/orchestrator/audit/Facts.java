@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
 
 /// All facts about one order. The services are asked one after the other, so the facts may be of
 /// different moments.
-record Facts(UUID orderId, Map<Source, Fact> others, @Nullable SagaFact saga) {
+record Facts(UUID orderId, Map<FactSource, Fact> others, @Nullable SagaFact saga) {
 
     @Nullable OrderFact order() {
-        return (OrderFact) others.get(Source.ORDERS);
+        return (OrderFact) others.get(FactSource.ORDERS);
     }
 
     @Nullable Balance balance() {
-        return (Balance) others.get(Source.BALANCES);
+        return (Balance) others.get(FactSource.BALANCES);
     }
 
     @Nullable LiveHold hold() {
-        return (LiveHold) others.get(Source.HOLDS);
+        return (LiveHold) others.get(FactSource.HOLDS);
     }
 
     @Nullable LiveRedemption redemption() {
-        return (LiveRedemption) others.get(Source.COUPONS);
+        return (LiveRedemption) others.get(FactSource.COUPONS);
     }
 
     @Nullable ToldCustomer mails() {
-        return (ToldCustomer) others.get(Source.MAILS);
+        return (ToldCustomer) others.get(FactSource.MAILS);
     }
 
     boolean isPaid() {
@@ -47,8 +47,8 @@ record Facts(UUID orderId, Map<Source, Fact> others, @Nullable SagaFact saga) {
                 && others.values().stream().allMatch(fact -> fact.since().isBefore(moment));
     }
 
-    Facts only(Set<Source> sources) {
-        Map<Source, Fact> some = new EnumMap<>(others);
+    Facts only(Set<FactSource> sources) {
+        Map<FactSource, Fact> some = new EnumMap<>(others);
         some.keySet().retainAll(sources);
         return new Facts(orderId, some, saga);
     }

@@ -18,53 +18,53 @@ import org.jspecify.annotations.Nullable;
 /// @param test returns what is wrong with an order, or null. It ignores holds that expire before
 ///   the given instant
 record OrderRule(
-        AuditRule id, Set<Source> needs, BiFunction<Facts, Instant, @Nullable String> test) {
+        AuditRule id, Set<FactSource> needs, BiFunction<Facts, Instant, @Nullable String> test) {
 
     static final List<OrderRule> ALL =
             List.of(
                     new OrderRule(
                             AuditRule.ORDER_MATCHES_SAGA,
-                            Set.of(Source.ORDERS),
+                            Set.of(FactSource.ORDERS),
                             (facts, _) -> disagreement(facts)),
                     new OrderRule(
                             AuditRule.ENDED_ORDER_HAS_NO_STOCK,
-                            Set.of(Source.ORDERS, Source.HOLDS),
+                            Set.of(FactSource.ORDERS, FactSource.HOLDS),
                             (facts, _) -> endedHoldsStock(facts)),
                     new OrderRule(
                             AuditRule.PAYABLE_ORDER_HAS_STOCK,
-                            Set.of(Source.ORDERS, Source.HOLDS),
+                            Set.of(FactSource.ORDERS, FactSource.HOLDS),
                             OrderRule::payableWithoutStock),
                     new OrderRule(
                             AuditRule.PAID_ORDER_HAS_STOCK,
-                            Set.of(Source.ORDERS, Source.HOLDS),
+                            Set.of(FactSource.ORDERS, FactSource.HOLDS),
                             (facts, _) -> paidWithoutStock(facts)),
                     new OrderRule(
                             AuditRule.COMMITTED_STOCK_IS_PAID,
-                            Set.of(Source.ORDERS, Source.HOLDS),
+                            Set.of(FactSource.ORDERS, FactSource.HOLDS),
                             (facts, _) -> committedWithoutPayment(facts)),
                     new OrderRule(
                             AuditRule.ORDER_MATCHES_HOLD,
-                            Set.of(Source.ORDERS, Source.HOLDS),
+                            Set.of(FactSource.ORDERS, FactSource.HOLDS),
                             (facts, _) -> otherUnits(facts)),
                     new OrderRule(
                             AuditRule.ENDED_ORDER_HAS_NO_COUPON,
-                            Set.of(Source.ORDERS, Source.COUPONS),
+                            Set.of(FactSource.ORDERS, FactSource.COUPONS),
                             (facts, _) -> endedHoldsCoupon(facts)),
                     new OrderRule(
                             AuditRule.PAID_ORDER_HAS_COUPON,
-                            Set.of(Source.ORDERS, Source.COUPONS),
+                            Set.of(FactSource.ORDERS, FactSource.COUPONS),
                             (facts, _) -> paidWithoutCoupon(facts)),
                     new OrderRule(
                             AuditRule.OUTCOME_HAS_MAIL,
-                            Set.of(Source.ORDERS, Source.MAILS),
+                            Set.of(FactSource.ORDERS, FactSource.MAILS),
                             OrderRule::customerWithoutMail),
                     new OrderRule(
                             AuditRule.MAILED_ORDER_EXISTS,
-                            Set.of(Source.ORDERS, Source.MAILS),
+                            Set.of(FactSource.ORDERS, FactSource.MAILS),
                             (facts, _) -> mailWithoutOrder(facts)),
                     new OrderRule(
                             AuditRule.BOOKINGS_MATCH_OWED,
-                            Set.of(Source.BALANCES),
+                            Set.of(FactSource.BALANCES),
                             (facts, _) -> wrongBalance(facts)));
 
     private static @Nullable String disagreement(Facts facts) {

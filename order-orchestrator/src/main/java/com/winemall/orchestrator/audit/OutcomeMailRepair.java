@@ -29,10 +29,10 @@ class OutcomeMailRepair implements Repair {
                 .map(outcome ->
                         new Plan(
                                 "PUBLISH_OUTCOME",
-                                CopyRepairs.text("PUBLISH_OUTCOME.title"),
+                                ResyncRepairs.text("PUBLISH_OUTCOME.title"),
                                 List.of(
                                         new Step(
-                                                CopyRepairs.text(
+                                                ResyncRepairs.text(
                                                         "PUBLISH_OUTCOME."
                                                                 + outcome.getClass()
                                                                         .getSimpleName()),

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.audit;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.audit.AuditQueries;
 import com.winemall.orchestrator.audit.Fact.SagaFact;

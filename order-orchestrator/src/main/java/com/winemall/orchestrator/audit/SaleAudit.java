@@ -3,7 +3,7 @@ package com.winemall.orchestrator.audit;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.ShopService;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.UUID;
@@ -22,9 +22,9 @@ final class SaleAudit {
     private static final FactList UNITS = new FactList(ShopService.PRODUCTS, "sale-units");
 
     private final FactReader reader;
-    private final Selection selection;
+    private final FactFilter selection;
 
-    SaleAudit(FactReader reader, Selection selection) {
+    SaleAudit(FactReader reader, FactFilter selection) {
         this.reader = reader;
         this.selection = selection;
     }
@@ -42,7 +42,9 @@ final class SaleAudit {
                                     new Violation(
                                             sale.saleId(),
                                             describe(sale, units.get(sale.saleId()))))
-                            .sorted(Comparator.comparing(Violation::subject, Selection.AS_POSTGRES))
+                            .sorted(
+                                    Comparator.comparing(
+                                            Violation::subject, FactFilter.AS_POSTGRES))
                             .toList();
             return Check.of(RULE, problems);
         } catch (RestClientException e) {

@@ -7,8 +7,8 @@ import com.winemall.audit.IdList;
 import com.winemall.audit.Violation;
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,33 +80,36 @@ class ShopAudit {
         }
     }
 
-    List<Check> run(String authorization, Scope scope) {
+    List<Check> run(String authorization, AuditScope scope) {
         return run(authorization, scope, PAGE_SIZE);
     }
 
     List<Check> runInBackground(
-            Supplier<String> authorization, Scope scope, AuditKind kind, IntConsumer percentDone) {
+            Supplier<String> authorization,
+            AuditScope scope,
+            AuditKind kind,
+            IntConsumer percentDone) {
         var lag = kind == AuditKind.SCHEDULED ? LAG_TOLERATED : Duration.ZERO;
         return run(authorization, scope, PAGE_SIZE, lag, percentDone);
     }
 
-    List<Check> run(String authorization, Scope scope, int pageSize) {
+    List<Check> run(String authorization, AuditScope scope, int pageSize) {
         return run(() -> authorization, scope, pageSize, Duration.ZERO, _ -> {});
     }
 
     private List<Check> run(
             Supplier<String> authorization,
-            Scope scope,
+            AuditScope scope,
             int pageSize,
             Duration lag,
             IntConsumer percentDone) {
-        var steps = new AuditSteps(SERVICES.size() + CopyRule.ALL.size() + 1, percentDone);
+        var steps = new AuditSteps(SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
         List<Check> checks = new ArrayList<>();
         Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {
             try {
                 var api = clients.withToken(AuditApi.class, service, authorization.get());
-                if (scope instanceof Scope.Changes(_, var since, var suspects, _)) {
+                if (scope instanceof AuditScope.Changes(_, var since, var suspects, _)) {
                     changed.addAll(api.changes(since));
                     checks.addAll(api.checks(since, new IdList(suspects)));
                 } else {
@@ -119,19 +122,19 @@ class ShopAudit {
         }
         var selection =
                 switch (scope) {
-                    case Scope.Everything _ -> new Selection.All(pageSize);
-                    case Scope.Changes(_, var since, var suspects, _) -> {
+                    case AuditScope.Everything _ -> new FactFilter.All(pageSize);
+                    case AuditScope.Changes(_, var since, var suspects, _) -> {
                         changed.addAll(sagas.changedSince(since));
                         changed.addAll(suspects);
-                        yield Selection.of(changed);
+                        yield FactFilter.of(changed);
                     }
                 };
-        steps.expectOrders(scope instanceof Scope.Everything ? sagas.count() : changed.size());
+        steps.expectOrders(scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
         var reader = new FactReader(clients, authorization);
         checks.addAll(compare(reader, scope, selection, pageSize, lag, steps));
         steps.allOrdersDone();
-        var copies = new CopyAudit(reader);
-        for (var rule : CopyRule.ALL) {
+        var copies = new ReadModelAudit(reader);
+        for (var rule : ReadModelRule.ALL) {
             checks.add(copies.check(rule, scope, selection, clock.instant(), lag));
             steps.stepDone();
         }
@@ -143,22 +146,22 @@ class ShopAudit {
 
     private List<Check> compare(
             FactReader reader,
-            Scope scope,
-            Selection selection,
+            AuditScope scope,
+            FactFilter selection,
             int pageSize,
             Duration lag,
             AuditSteps steps) {
-        Map<Source, Cursor> cursors = new EnumMap<>(Source.class);
-        for (var source : Source.values()) {
-            cursors.put(source, new Cursor(after -> source.read(reader, selection, after)));
+        Map<FactSource, FactCursor> cursors = new EnumMap<>(FactSource.class);
+        for (var source : FactSource.values()) {
+            cursors.put(source, new FactCursor(after -> source.read(reader, selection, after)));
         }
         var suspects = suspects(scope, cursors, pageSize, lag, steps);
         return OrderRule.ALL.stream().map(rule -> check(rule, suspects, cursors, reader)).toList();
     }
 
     private List<Suspect> suspects(
-            Scope scope,
-            Map<Source, Cursor> cursors,
+            AuditScope scope,
+            Map<FactSource, FactCursor> cursors,
             int pageSize,
             Duration lag,
             AuditSteps steps) {
@@ -187,17 +190,17 @@ class ShopAudit {
     }
 
     /// Merges the next part of the lists, by order id.
-    private Collection<Facts> batch(Map<Source, Cursor> cursors, int size) {
-        Map<UUID, Map<Source, Fact>> orders = new LinkedHashMap<>();
+    private Collection<Facts> batch(Map<FactSource, FactCursor> cursors, int size) {
+        Map<UUID, Map<FactSource, Fact>> orders = new LinkedHashMap<>();
         while (orders.size() < size) {
             var next =
                     cursors.values().stream()
                             .flatMap(cursor -> cursor.next().stream())
-                            .min(Selection.AS_POSTGRES);
+                            .min(FactFilter.AS_POSTGRES);
             if (next.isEmpty()) {
                 break;
             }
-            Map<Source, Fact> facts = new EnumMap<>(Source.class);
+            Map<FactSource, Fact> facts = new EnumMap<>(FactSource.class);
             cursors.forEach((source, cursor) ->
                     cursor.take(next.get()).ifPresent(fact -> facts.put(source, fact)));
             orders.put(next.get(), facts);
@@ -212,7 +215,10 @@ class ShopAudit {
     }
 
     private Check check(
-            OrderRule rule, List<Suspect> all, Map<Source, Cursor> cursors, FactReader reader) {
+            OrderRule rule,
+            List<Suspect> all,
+            Map<FactSource, FactCursor> cursors,
+            FactReader reader) {
         var failure =
                 cursors.entrySet().stream()
                         .filter(cursor -> rule.needs().contains(cursor.getKey()))
@@ -239,9 +245,9 @@ class ShopAudit {
     private boolean isConfirmed(Suspect suspect, FactReader reader) {
         var id = suspect.facts().orderId();
         var needs = suspect.rule().needs();
-        Map<Source, Fact> facts = new EnumMap<>(Source.class);
+        Map<FactSource, Fact> facts = new EnumMap<>(FactSource.class);
         for (var source : needs) {
-            source.read(reader, Selection.of(List.of(id)), FactReader.BEFORE_ALL)
+            source.read(reader, FactFilter.of(List.of(id)), FactReader.BEFORE_ALL)
                     .forEach(fact -> facts.put(source, fact));
         }
         var again = new Facts(id, facts, sagas.of(List.of(id)).get(id));
@@ -268,6 +274,6 @@ class ShopAudit {
         return "no answer: " + e.getClass().getSimpleName();
     }
 
-    /// @param isStrict see [Scope#isStrictAbout]
+    /// @param isStrict see [AuditScope#isStrictAbout]
     private record Suspect(OrderRule rule, String problem, Facts facts, boolean isStrict) {}
 }

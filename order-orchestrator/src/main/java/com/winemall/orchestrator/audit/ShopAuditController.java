@@ -52,7 +52,7 @@ class ShopAuditController {
         var scope =
                 onlyChanges
                         ? progress.changes()
-                        : progress.everythingAfter(audit.timing().rewinds());
+                        : progress.everythingAfter(audit.timing().dataLosses());
         return conclusion.draw(scope, audit.run(authorization, scope), authorization);
     }
 

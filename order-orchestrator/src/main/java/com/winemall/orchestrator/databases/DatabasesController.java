@@ -1,10 +1,10 @@
 package com.winemall.orchestrator.databases;
 
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.database.DatabaseApi;
-import com.winemall.starter.database.DatabaseState;
-import com.winemall.starter.database.RewindResolution;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.monitoring.DataLossResolution;
+import com.winemall.starter.monitoring.DatabaseApi;
+import com.winemall.starter.monitoring.DatabaseState;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
@@ -73,7 +73,7 @@ class DatabasesController {
     DatabaseState resolve(
             @PathVariable String service,
             @PathVariable UUID id,
-            @Valid @RequestBody RewindResolution body,
+            @Valid @RequestBody DataLossResolution body,
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
         var target = ShopService.withId(service).orElse(null);

@@ -1,11 +1,11 @@
 package com.winemall.orchestrator.deadletters;
 
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.deadletter.DeadLetter.Status;
-import com.winemall.starter.deadletter.DeadLetterApi;
-import com.winemall.starter.deadletter.DeadLetterView;
-import com.winemall.starter.deadletter.Discard;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
+import com.winemall.starter.messaging.deadletter.DeadLetterApi;
+import com.winemall.starter.messaging.deadletter.DeadLetterView;
+import com.winemall.starter.messaging.deadletter.Discard;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.repair;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
@@ -8,7 +8,7 @@ import com.winemall.audit.Comparison;
 import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.starter.rewind.Rewinds;
+import com.winemall.starter.database.dataloss.DataLosses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Finds the orders whose sagas this database has lost. If one server had all databases, Kafka is
 /// the only place that still knows such an order and its customer.
 ///
-/// Kafka is read only while one of the [Rewinds] is open, and only for the time of the loss.
+/// Kafka is read only while one of the [DataLosses] is open, and only for the time of the loss.
 @Component
 class LostSagas implements Comparison {
 
@@ -34,13 +34,14 @@ class LostSagas implements Comparison {
 
     private static final Logger log = LoggerFactory.getLogger(LostSagas.class);
 
-    private final Rewinds rewinds;
+    private final DataLosses dataLosses;
     private final HandledPlacements placements;
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    LostSagas(Rewinds rewinds, HandledPlacements placements, JdbcClient jdbc, JsonMapper json) {
-        this.rewinds = rewinds;
+    LostSagas(
+            DataLosses dataLosses, HandledPlacements placements, JdbcClient jdbc, JsonMapper json) {
+        this.dataLosses = dataLosses;
         this.placements = placements;
         this.jdbc = jdbc;
         this.json = json;
@@ -49,7 +50,8 @@ class LostSagas implements Comparison {
     @Override
     public Check compare() {
         try {
-            rewinds.open()
+            dataLosses
+                    .open()
                     .ifPresent(it ->
                             placements.read(
                                     it.lostAfter().minus(MARGIN),

@@ -19,7 +19,7 @@ import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.SagaRepairHandler;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.clients.ServiceClients;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package com.winemall.orchestrator.saga;
 
-import com.winemall.audit.order.RestatedEvent;
+import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.orchestrator.saga.Sagas.Logged;
-import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public class LostMessages {
     /// has fewer events of a type, the newest ones are taken to be missing.
     ///
     /// @param events all that order-service can restate, the oldest first
-    public void completeTimeline(OrderId order, List<RestatedEvent> events) {
+    public void completeTimeline(OrderId order, List<RepublishedEvent> events) {
         var saga = sagas.lock(Set.of(order)).get(order);
         if (saga == null) {
             return;

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
-import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

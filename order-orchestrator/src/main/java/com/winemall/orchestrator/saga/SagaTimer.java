@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.orchestrator.saga.SagaMessage.Timeout;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /// Handles sagas whose [Saga#dueAt] has passed.
 @Component
-class SagaTimer implements DueRows {
+class SagaTimer implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(SagaTimer.class);
 
@@ -28,7 +28,7 @@ class SagaTimer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "sagas";
     }
 

@@ -22,9 +22,9 @@ public class StuckReasons {
     private final Decider decider;
     private final SagaTimes times;
     private final SagaMetrics metrics;
-    private final Backlogs backlogs;
+    private final ConsumerLag backlogs;
 
-    StuckReasons(Decider decider, SagaTimes times, SagaMetrics metrics, Backlogs backlogs) {
+    StuckReasons(Decider decider, SagaTimes times, SagaMetrics metrics, ConsumerLag backlogs) {
         this.decider = decider;
         this.times = times;
         this.metrics = metrics;

@@ -10,9 +10,9 @@ import com.winemall.audit.IdList;
 import com.winemall.audit.RepairApi;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.List;
@@ -39,7 +39,7 @@ class AuditApiIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, Selection.IDS_MAX})
+    @ValueSource(ints = {0, FactFilter.IDS_MAX})
     void a_service_is_checked_with_as_many_suspects_as_a_run_may_have(int count) {
         var suspects = new IdList(Stream.generate(UUID::randomUUID).limit(count).toList());
 

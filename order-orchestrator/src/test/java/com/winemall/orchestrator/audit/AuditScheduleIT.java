@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -10,7 +10,7 @@ import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-import com.winemall.audit.order.NoticedRewind;
+import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.settings.InvalidSetting;
@@ -49,8 +49,8 @@ class AuditScheduleIT {
     private static final Duration INTERVAL = Duration.ofMinutes(15);
     private static final Duration RECHECK = AuditResults.RECHECK_DELAY;
     private static final AuditTiming QUIET = new AuditTiming(Set.of(), false);
-    private static final NoticedRewind REWIND =
-            new NoticedRewind("order-service", Instant.parse("2026-03-05T04:00:00.123456Z"));
+    private static final NoticedDataLoss REWIND =
+            new NoticedDataLoss("order-service", Instant.parse("2026-03-05T04:00:00.123456Z"));
     private static final String SECRET = "a secret that is long enough for a test";
 
     private final AuditJobs jobs;
@@ -131,7 +131,7 @@ class AuditScheduleIT {
         assertThat(holds(OF_ORDERS)).isZero();
         assertThat(holds(OF_PRODUCTS)).isEqualTo(1);
         assertThat(meters.find(AuditMetrics.HOLDS).gauges())
-                .hasSize(3 + OrderRule.ALL.size() + CopyRule.ALL.size());
+                .hasSize(3 + OrderRule.ALL.size() + ReadModelRule.ALL.size());
         var before = age();
         clock.advance(Duration.ofSeconds(20));
         schedule.runIfDue();

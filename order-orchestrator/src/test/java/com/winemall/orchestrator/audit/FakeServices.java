@@ -5,15 +5,15 @@ import com.sun.net.httpserver.HttpServer;
 import com.winemall.audit.Check;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import com.winemall.audit.order.Doubts;
-import com.winemall.audit.order.NoticedRewind;
+import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -45,7 +45,7 @@ final class FakeServices implements AutoCloseable {
     private final List<String> secrets = new CopyOnWriteArrayList<>();
     private final Set<String> authorizations = ConcurrentHashMap.newKeySet();
     private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
-    private final List<NoticedRewind> audited = new CopyOnWriteArrayList<>();
+    private final List<NoticedDataLoss> audited = new CopyOnWriteArrayList<>();
     private volatile AuditTiming timing = new AuditTiming(Set.of(), false);
     private volatile Consumer<String> beforeAnswer = _ -> {};
 
@@ -64,7 +64,7 @@ final class FakeServices implements AutoCloseable {
         list("/products/audit/sale-units");
         list("/coupons/audit/live-redemptions");
         list("/notifications/audit/told-customers");
-        CopyRule.ALL.stream()
+        ReadModelRule.ALL.stream()
                 .flatMap(rule -> Stream.of(rule.original(), rule.copy()))
                 .distinct()
                 .forEach(facts -> list(pathOf(facts)));
@@ -123,7 +123,7 @@ final class FakeServices implements AutoCloseable {
     }
 
     /// The rewinds that order-service was told are audited.
-    List<NoticedRewind> audited() {
+    List<NoticedDataLoss> audited() {
         return List.copyOf(audited);
     }
 
@@ -147,7 +147,7 @@ final class FakeServices implements AutoCloseable {
         put("/notifications/audit/told-customers", told);
     }
 
-    void knows(FactList list, CopyAudit.Items items) {
+    void knows(FactList list, ReadModelAudit.Items items) {
         lists.get(pathOf(list)).put(items.id().toString(), items);
     }
 

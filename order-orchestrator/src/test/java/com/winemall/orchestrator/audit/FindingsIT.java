@@ -180,8 +180,8 @@ class FindingsIT {
         assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(old));
     }
 
-    private Scope everything() {
-        return new Scope.Everything(Instant.EPOCH, findings.unresolved(), Set.of());
+    private AuditScope everything() {
+        return new AuditScope.Everything(Instant.EPOCH, findings.unresolved(), Set.of());
     }
 
     private Check audit(Violation... offenders) {

@@ -14,18 +14,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Check;
 import com.winemall.audit.Violation;
-import com.winemall.audit.order.NoticedRewind;
+import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
-import com.winemall.orchestrator.audit.CopyAudit.Items;
 import com.winemall.orchestrator.audit.Fact.Balance;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
+import com.winemall.orchestrator.audit.ReadModelAudit.Items;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -108,7 +108,7 @@ class ShopAuditIT {
 
         // Each list has several pages.
         assertThat(audit(2))
-                .hasSize(1 + OrderRule.ALL.size() + CopyRule.ALL.size())
+                .hasSize(1 + OrderRule.ALL.size() + ReadModelRule.ALL.size())
                 .allMatch(Check::holds);
     }
 
@@ -279,10 +279,10 @@ class ShopAuditIT {
     void a_scheduled_run_waits_for_mails_that_lag_behind_in_a_rush() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId().value();
-        var copied = CopyRule.MAILS.id();
+        var copied = ReadModelRule.MAILS.id();
         services.knows(orderIs(order, "PREPARING"));
         services.knows(
-                CopyRule.MAILS.original(),
+                ReadModelRule.MAILS.original(),
                 new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
 
         clock.advance(Duration.ofMinutes(1));
@@ -298,7 +298,7 @@ class ShopAuditIT {
 
     @Test
     void a_copy_that_lacks_an_item_is_found_unless_it_is_recent_or_arrives_meanwhile() {
-        var rule = CopyRule.MAILS;
+        var rule = ReadModelRule.MAILS;
         var ids = Stream.generate(UUID::randomUUID).limit(4).toList();
         var old = clock.instant().minus(GRACE).minusMillis(1);
         var due = Set.of("ORDER_PAID", "ORDER_READY 2");
@@ -487,7 +487,8 @@ class ShopAuditIT {
 
         assertThat(progress.changes())
                 .isInstanceOfSatisfying(
-                        Scope.Changes.class, scope -> assertThat(scope.since()).isEqualTo(since));
+                        AuditScope.Changes.class,
+                        scope -> assertThat(scope.since()).isEqualTo(since));
     }
 
     @Test
@@ -502,7 +503,7 @@ class ShopAuditIT {
                                 List.of(new Violation(UUID.randomUUID(), "one is wrong")),
                                 2)));
 
-        assertThat(progress.changes()).isInstanceOf(Scope.Everything.class);
+        assertThat(progress.changes()).isInstanceOf(AuditScope.Everything.class);
     }
 
     @Test
@@ -510,19 +511,20 @@ class ShopAuditIT {
         var order = ended();
         var id = order.orderId().value();
         services.knows(
-                CopyRule.SHIPMENTS.copy(), new CopyAudit.Items(id, Set.of("SENT"), null, null));
+                ReadModelRule.SHIPMENTS.copy(),
+                new ReadModelAudit.Items(id, Set.of("SENT"), null, null));
         services.beforeAnswer(_ -> {
             clock.advance(Duration.ofMillis(1));
             services.knows(orderIs(order, "PREPARING"));
             services.knows(
-                    CopyRule.SHIPMENTS.original(),
-                    new CopyAudit.Items(id, Set.of("IN_SHOP"), null, clock.instant()));
+                    ReadModelRule.SHIPMENTS.original(),
+                    new ReadModelAudit.Items(id, Set.of("IN_SHOP"), null, clock.instant()));
         });
-        var rewind = new NoticedRewind("order-service", clock.instant());
+        var loss = new NoticedDataLoss("order-service", clock.instant());
 
         var usual = audit(5_000);
         var strict =
-                shopAudit().run("Bearer of an operator", progress.everythingAfter(Set.of(rewind)));
+                shopAudit().run("Bearer of an operator", progress.everythingAfter(Set.of(loss)));
 
         for (var rule : List.of(AuditRule.ORDER_MATCHES_SAGA, AuditRule.SHIPMENT_IS_COPIED)) {
             assertThat(find(usual, rule).holds()).isTrue();
@@ -568,7 +570,7 @@ class ShopAuditIT {
     }
 
     /// Runs and stores an audit, and returns the orders that have ended and hold stock.
-    private List<UUID> straysFoundIn(Scope scope) {
+    private List<UUID> straysFoundIn(AuditScope scope) {
         var checks = shopAudit().run("Bearer of an operator", scope);
         findings.record(scope, checks);
         progress.advance(scope, checks);

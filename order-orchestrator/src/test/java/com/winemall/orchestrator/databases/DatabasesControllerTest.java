@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.orchestrator.databases.DatabasesController.Databases;
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.database.DatabaseState;
-import com.winemall.starter.database.RewindResolution;
-import com.winemall.starter.rewind.Rewind;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.database.dataloss.DataLoss;
+import com.winemall.starter.monitoring.DataLossResolution;
+import com.winemall.starter.monitoring.DatabaseState;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
@@ -31,12 +31,12 @@ import tools.jackson.databind.json.JsonMapper;
 class DatabasesControllerTest {
 
     private static final String TOKEN = "Bearer token";
-    private static final Rewind REWIND =
-            new Rewind(UUID.randomUUID(), Instant.EPOCH, Instant.EPOCH.plusSeconds(3));
+    private static final DataLoss REWIND =
+            new DataLoss(UUID.randomUUID(), Instant.EPOCH, Instant.EPOCH.plusSeconds(3));
     private static final DatabaseState REWOUND =
             new DatabaseState("product-service", REWIND, List.of());
     private static final DatabaseState WELL = new DatabaseState("product-service", null, List.of());
-    private static final RewindResolution REASON = new RewindResolution("repaired");
+    private static final DataLossResolution REASON = new DataLossResolution("repaired");
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final HttpServer products =

@@ -3,11 +3,11 @@ package com.winemall.orchestrator.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.deadletter.DeadLetterView;
-import com.winemall.starter.deadletter.Discard;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.messaging.deadletter.DeadLetterView;
+import com.winemall.starter.messaging.deadletter.Discard;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;

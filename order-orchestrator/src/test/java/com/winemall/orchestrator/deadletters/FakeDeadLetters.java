@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.deadletter.DeadLetter;
-import com.winemall.starter.deadletter.DeadLetterView;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.messaging.deadletter.DeadLetter;
+import com.winemall.starter.messaging.deadletter.DeadLetterView;
 import com.winemall.starter.web.PageOf;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -9,7 +9,7 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.orchestrator.OpenTransaction;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;

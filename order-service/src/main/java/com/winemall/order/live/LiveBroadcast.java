@@ -1,7 +1,7 @@
 package com.winemall.order.live;
 
-import com.winemall.starter.notifications.NotificationListener;
-import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import java.util.Collection;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Sends updates to all instances, which forward them to the customers' open pages. A lost update
 /// is not repeated; [Feeds#resync] makes the pages read the current state.
 @Component
-public class LiveBroadcast implements NotificationListener {
+public class LiveBroadcast implements ChannelListener {
 
     private static final String CHANNEL = "news";
 

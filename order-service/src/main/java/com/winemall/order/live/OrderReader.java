@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Id;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
-import com.winemall.starter.worker.Worker;
+import com.winemall.starter.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

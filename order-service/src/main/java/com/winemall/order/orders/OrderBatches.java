@@ -12,10 +12,10 @@ import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.shop.ShippingStop;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,7 +56,7 @@ public class OrderBatches {
     private final Supplier<OrderSettings> settings;
     private final ShopCalendar calendar;
     private final SeparationOfDuties duties;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     OrderBatches(
@@ -73,7 +73,7 @@ public class OrderBatches {
             Supplier<OrderSettings> settings,
             ShopCalendar calendar,
             SeparationOfDuties duties,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.shippingStop = shippingStop;
         this.orders = orders;

@@ -3,10 +3,10 @@ package com.winemall.order.orders;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Order;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.commit.AfterCommit;
-import com.winemall.starter.notifications.NotificationListener;
-import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 /// Tells all instances of this service which orders have changed. Listeners on this instance are
 /// called directly after the commit.
 @Component
-class OrderChanges implements NotificationListener {
+class OrderChanges implements ChannelListener {
 
     private static final String CHANNEL = "order_changed";
 
@@ -28,7 +28,7 @@ class OrderChanges implements NotificationListener {
     OrderChanges(
             PostgresNotifications notifications,
             List<OrderChangeListener> listeners,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.notifications = notifications;
         this.listeners = listeners;
         this.self = ids.next().toString();

@@ -1,6 +1,6 @@
 package com.winemall.order.orders;
 
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 /// While the shop is closed, this timer moves the deadlines to pay and to collect, so that
 /// customers learn them at once. An order that it has missed is moved when it becomes due.
 @Component
-class OrderHolidayTimer implements DueRows {
+class OrderHolidayTimer implements PollingJob {
 
     private final ShopCalendar calendar;
     private final Orders orders;
@@ -21,7 +21,7 @@ class OrderHolidayTimer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "order-holidays";
     }
 

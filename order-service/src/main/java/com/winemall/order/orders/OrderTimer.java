@@ -1,14 +1,14 @@
 package com.winemall.order.orders;
 
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// The timer that calls [LockedOrder#handleDue] for each order that is due.
 @Component
-class OrderTimer implements DueRows {
+class OrderTimer implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OrderTimer.class);
 
@@ -19,7 +19,7 @@ class OrderTimer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "orders";
     }
 

@@ -7,7 +7,7 @@ import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentSteps;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 /// Takes the next step of each payment: after the commit that made it necessary, and again after a
 /// crash, or when the provider did not answer.
 @Component
-class PaymentCalls extends LeasedCalls<Payment> implements OrderBatchListener {
+class PaymentCalls extends LeasedJob<Payment> implements OrderBatchListener {
 
     private static final int CALLS_MAX = 64;
 

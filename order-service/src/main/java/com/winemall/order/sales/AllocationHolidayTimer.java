@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.order.orders.ShopCalendar;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 /// While the shop is closed, this timer moves the ends of open allocations, so that their customers
 /// learn the new end at once.
 @Component
-class AllocationHolidayTimer implements DueRows {
+class AllocationHolidayTimer implements PollingJob {
 
     private final ShopCalendar calendar;
     private final Sales sales;
@@ -22,7 +22,7 @@ class AllocationHolidayTimer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "allocation-holidays";
     }
 

@@ -4,8 +4,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Ballot;
 import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.LockedBallot;
-import com.winemall.order.shop.RewindGate;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.order.shop.DataLossGate;
+import com.winemall.starter.jobs.PollingJob;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 /// Takes the steps of ballots, and fetches the rounds that they wait for. It is a timer of its own,
 /// so that a large draw delays no other sale.
 @Component
-class BallotTimer implements DueRows {
+class BallotTimer implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(BallotTimer.class);
 
@@ -32,7 +32,7 @@ class BallotTimer implements DueRows {
     private final SaleChanges changes;
     private final Beacon beacon;
     private final BallotReceipts receipts;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final Clock clock;
     private final AtomicLong secondsWaited = new AtomicLong();
 
@@ -41,14 +41,14 @@ class BallotTimer implements DueRows {
             SaleChanges changes,
             Beacon beacon,
             BallotReceipts receipts,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             Clock clock,
             MeterRegistry meters) {
         this.ballots = ballots;
         this.changes = changes;
         this.beacon = beacon;
         this.receipts = receipts;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.clock = clock;
         Gauge.builder("winemall.ballot.beacon.wait", secondsWaited::get)
                 .description("time for which the oldest due draw has waited for the beacon")
@@ -57,7 +57,7 @@ class BallotTimer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "ballots";
     }
 
@@ -73,7 +73,7 @@ class BallotTimer implements DueRows {
         due.ifPresent(id ->
                 change(
                         id,
-                        rewinds.isSellingStopped()
+                        dataLossGate.isSellingStopped()
                                 ? LockedBallot::postpone
                                 : LockedBallot::handleDue));
         return due.isPresent() ? 1 : 0;

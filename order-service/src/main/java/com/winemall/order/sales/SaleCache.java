@@ -7,9 +7,9 @@ import com.winemall.order.orders.SaleWays;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.settings.OfferedWay;
-import com.winemall.starter.commit.AfterCommit;
-import com.winemall.starter.notifications.NotificationListener;
-import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 /// The sales that this instance has cached. All instances are notified of a change; if a
 /// notification is lost, the cache is outdated for at most two seconds.
 @Component
-public class SaleCache implements NotificationListener, SaleWays {
+public class SaleCache implements ChannelListener, SaleWays {
 
     private static final String CHANNEL = "sale_changed";
     private static final int SALES_MAX = 10_000;

@@ -25,10 +25,10 @@ import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// and stores and announces the result with its orders and messages. It joins the transaction under
 /// way, if there is one. It is also the timer of sales.
 @Component
-public class SaleChanges implements DueRows {
+public class SaleChanges implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(SaleChanges.class);
 
@@ -60,7 +60,7 @@ public class SaleChanges implements DueRows {
     private final Outbox outbox;
     private final ShopCalendar calendar;
     private final CurrentSettings settings;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     SaleChanges(
@@ -73,7 +73,7 @@ public class SaleChanges implements DueRows {
             Outbox outbox,
             ShopCalendar calendar,
             CurrentSettings settings,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.sales = sales;
         this.cache = cache;
@@ -224,7 +224,7 @@ public class SaleChanges implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "sales";
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
 import com.winemall.order.settings.OpeningChecklist.Checklist;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import io.swagger.v3.oas.annotations.Operation;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -9,10 +9,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class OpeningController {
 
-    private final SettingsCopy copy;
+    private final SettingsReadModel copy;
     private final OpeningChecklist checklist;
 
-    OpeningController(SettingsCopy copy, OpeningChecklist checklist) {
+    OpeningController(SettingsReadModel copy, OpeningChecklist checklist) {
         this.copy = copy;
         this.checklist = checklist;
     }

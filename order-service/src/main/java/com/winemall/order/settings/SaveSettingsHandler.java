@@ -10,10 +10,10 @@ import com.winemall.order.orders.core.StoreId;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
+import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.rewind.Rewinds;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.messaging.outbox.Outbox;
+import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StepUpRequired;
@@ -45,20 +45,20 @@ class SaveSettingsHandler {
 
     private final Orders orders;
     private final OrderBatches batches;
-    private final Rewinds rewinds;
-    private final SettingsCopy copy;
+    private final DataLosses dataLosses;
+    private final SettingsReadModel copy;
     private final SettingsHistory history;
     private final SettingsRules rules;
     private final Outbox outbox;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private volatile @Nullable Instant handledRewind;
+    private volatile @Nullable Instant handledDataLoss;
 
     SaveSettingsHandler(
             Orders orders,
             OrderBatches batches,
-            Rewinds rewinds,
-            SettingsCopy copy,
+            DataLosses dataLosses,
+            SettingsReadModel copy,
             SettingsHistory history,
             SettingsRules rules,
             Outbox outbox,
@@ -66,7 +66,7 @@ class SaveSettingsHandler {
             Clock clock) {
         this.orders = orders;
         this.batches = batches;
-        this.rewinds = rewinds;
+        this.dataLosses = dataLosses;
         this.copy = copy;
         this.history = history;
         this.rules = rules;
@@ -172,18 +172,18 @@ class SaveSettingsHandler {
     /// The copies may have a change that this database has lost. The stored settings therefore get
     /// a new version, which puts them in force everywhere.
     @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
-    void renewAfterRewind() {
-        var rewind = rewinds.lastNoticedAt().orElse(null);
-        if (rewind != null && !rewind.equals(handledRewind)) {
-            transaction.executeWithoutResult(_ -> renewIfOlderThan(rewind));
-            handledRewind = rewind;
+    void renewAfterDataLoss() {
+        var loss = dataLosses.lastNoticedAt().orElse(null);
+        if (loss != null && !loss.equals(handledDataLoss)) {
+            transaction.executeWithoutResult(_ -> renewIfOlderThan(loss));
+            handledDataLoss = loss;
         }
     }
 
-    private void renewIfOlderThan(Instant rewind) {
+    private void renewIfOlderThan(Instant loss) {
         history.lock();
         var stored = copy.stored().orElse(NOTHING_SAVED);
-        long lostAtMost = Math.max(rewind.toEpochMilli(), copy.get().version());
+        long lostAtMost = Math.max(loss.toEpochMilli(), copy.get().version());
         if (copy.read(stored).version() < lostAtMost) {
             long version = versionAfter(lostAtMost);
             var document = JSON.writeValueAsString(withVersion(stored, version));

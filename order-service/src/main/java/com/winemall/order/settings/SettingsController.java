@@ -22,8 +22,8 @@ import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.Vat;
-import com.winemall.starter.rewind.Rewinds;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -50,21 +50,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class SettingsController {
 
-    private final Rewinds rewinds;
-    private final SettingsCopy copy;
+    private final DataLosses dataLosses;
+    private final SettingsReadModel copy;
     private final SaveSettingsHandler saving;
     private final SettingsHistory history;
     private final SettingsRules rules;
     private final Clock clock;
 
     SettingsController(
-            Rewinds rewinds,
-            SettingsCopy copy,
+            DataLosses dataLosses,
+            SettingsReadModel copy,
             SaveSettingsHandler saving,
             SettingsHistory history,
             SettingsRules rules,
             Clock clock) {
-        this.rewinds = rewinds;
+        this.dataLosses = dataLosses;
         this.copy = copy;
         this.saving = saving;
         this.history = history;
@@ -226,8 +226,8 @@ class SettingsController {
         var now = LocalDateTime.ofInstant(clock.instant(), zone);
         var midnight = now.toLocalDate().atStartOfDay(zone).toInstant();
         boolean mayHaveLostOne =
-                rewinds.mayHaveUnnoticedLoss()
-                        || rewinds.readLastNoticedAt().filter(midnight::isBefore).isPresent();
+                dataLosses.mayHaveUnnoticedLoss()
+                        || dataLosses.readLastNoticedAt().filter(midnight::isBefore).isPresent();
         return form.after(last, now, mayHaveLostOne);
     }
 

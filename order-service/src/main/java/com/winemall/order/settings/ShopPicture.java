@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
-import com.winemall.starter.pictures.Photo;
 import com.winemall.starter.secret.Sha256;
+import com.winemall.starter.web.pictures.Photo;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.util.HexFormat;

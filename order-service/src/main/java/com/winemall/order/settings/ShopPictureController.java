@@ -1,8 +1,8 @@
 package com.winemall.order.settings;
 
-import com.winemall.starter.pictures.Photo;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.pictures.Photo;
 import io.swagger.v3.oas.annotations.Operation;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
-import com.winemall.starter.notifications.NotificationListener;
-import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// query. Each instance reads them again when it is notified of a change, or may have missed a
 /// notification.
 @Component
-public class Holidays implements NotificationListener {
+public class Holidays implements ChannelListener {
 
     private static final String CHANNEL = "holiday_changed";
 

@@ -1,10 +1,10 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.calls.api.StockLookupApi;
-import com.winemall.starter.calls.api.StockLookupApi.UnclaimedUnits;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.StockLookupApi;
+import com.winemall.starter.clients.api.StockLookupApi.UnclaimedUnits;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package com.winemall.order.shop;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.AuditRule;
-import com.winemall.audit.order.NoticedRewind;
-import com.winemall.starter.rewind.Rewind;
-import com.winemall.starter.rewind.Rewinds;
+import com.winemall.audit.order.NoticedDataLoss;
+import com.winemall.starter.database.dataloss.DataLoss;
+import com.winemall.starter.database.dataloss.DataLosses;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -28,12 +28,12 @@ public class ShippingStop {
     /// that are still under way.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
-    private final Rewinds own;
-    private final RewindGate gate;
+    private final DataLosses own;
+    private final DataLossGate gate;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ShippingStop(Rewinds own, RewindGate gate, JdbcClient jdbc, Clock clock) {
+    ShippingStop(DataLosses own, DataLossGate gate, JdbcClient jdbc, Clock clock) {
         this.own = own;
         this.gate = gate;
         this.jdbc = jdbc;
@@ -49,40 +49,45 @@ public class ShippingStop {
 
     /// Returns the rewinds for which an audit counts if it begins now. There are none until the
     /// latest is old enough, so that one audit serves all databases of a server.
-    public Set<NoticedRewind> readyForAudit() {
-        var rewinds = unaudited();
+    public Set<NoticedDataLoss> readyForAudit() {
+        var dataLosses = unaudited();
         var limit = clock.instant().minus(GRACE);
-        return rewinds.stream().allMatch(it -> it.noticedAt().isBefore(limit)) ? rewinds : Set.of();
+        return dataLosses.stream().allMatch(it -> it.noticedAt().isBefore(limit))
+                ? dataLosses
+                : Set.of();
     }
 
     /// Returns the rewinds of this service's database that no audit has followed yet.
-    public List<Rewind> ownUnaudited() {
+    public List<DataLoss> ownUnaudited() {
         return own.readNewestFirst().stream()
-                .takeWhile(it -> !isAudited(new NoticedRewind(RewindGate.ORDERS, it.noticedAt())))
+                .takeWhile(
+                        it -> !isAudited(new NoticedDataLoss(DataLossGate.ORDERS, it.noticedAt())))
                 .toList();
     }
 
     /// Call it in the transaction that puts the orders on hold which that audit has named.
-    public void recordAudit(Set<NoticedRewind> rewinds) {
-        for (var rewind : rewinds) {
+    public void recordAudit(Set<NoticedDataLoss> dataLosses) {
+        for (var loss : dataLosses) {
             jdbc.sql(
                             "insert into audited_rewind (service, noticed_at) values (:service, :at) on conflict do nothing")
-                    .param("service", rewind.service())
-                    .param("at", utc(rewind.noticedAt()))
+                    .param("service", loss.service())
+                    .param("at", utc(loss.noticedAt()))
                     .update();
-            log.atInfo().addKeyValue("target", rewind.service()).log("shop audited after a rewind");
+            log.atInfo().addKeyValue("target", loss.service()).log("shop audited after a rewind");
         }
     }
 
-    private Set<NoticedRewind> unaudited() {
-        return gate.lastRewinds().stream().filter(it -> !isAudited(it)).collect(Collectors.toSet());
+    private Set<NoticedDataLoss> unaudited() {
+        return gate.lastDataLosses().stream()
+                .filter(it -> !isAudited(it))
+                .collect(Collectors.toSet());
     }
 
-    private boolean isAudited(NoticedRewind rewind) {
+    private boolean isAudited(NoticedDataLoss loss) {
         return jdbc.sql(
                         "select exists (select from audited_rewind where service = :service and noticed_at = :at)")
-                .param("service", rewind.service())
-                .param("at", utc(rewind.noticedAt()))
+                .param("service", loss.service())
+                .param("at", utc(loss.noticedAt()))
                 .query(Boolean.class)
                 .single();
     }

@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.settings.LegalDirectory;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.ProblemException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,11 +15,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class TermsVersions {
 
-    private final SettingsCopy settings;
+    private final SettingsReadModel settings;
     private final @Nullable Path directory;
     private volatile List<String> inFiles;
 
-    TermsVersions(SettingsCopy settings, Environment environment) {
+    TermsVersions(SettingsReadModel settings, Environment environment) {
         this.settings = settings;
         this.directory =
                 Binder.get(environment).bind(LegalDirectory.SETTING, Path.class).orElse(null);

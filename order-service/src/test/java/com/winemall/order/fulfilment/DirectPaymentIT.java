@@ -25,7 +25,7 @@ import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.KnownMembers;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -50,11 +50,11 @@ class DirectPaymentIT {
 
     @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
-    private final SettingsCopy copy;
+    private final SettingsReadModel copy;
     private final JdbcClient jdbc;
     private final Client staff;
 
-    DirectPaymentIT(@LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+    DirectPaymentIT(@LocalServerPort int port, SettingsReadModel copy, JdbcClient jdbc) {
         this.shop = new Shop(port);
         this.copy = copy;
         this.jdbc = jdbc;

@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.ALMAVIVA;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -5,7 +5,7 @@ import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.TOTAL;
 import static com.winemall.order.Shop.WINDOW;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

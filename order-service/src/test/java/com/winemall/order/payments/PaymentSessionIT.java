@@ -11,7 +11,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,11 +26,11 @@ import tools.jackson.databind.json.JsonMapper;
 class PaymentSessionIT {
 
     @AutoClose private final Shop shop;
-    private final SettingsCopy copy;
+    private final SettingsReadModel copy;
     private final JdbcClient jdbc;
     private final int port;
 
-    PaymentSessionIT(SettingsCopy copy, JdbcClient jdbc, @LocalServerPort int port) {
+    PaymentSessionIT(SettingsReadModel copy, JdbcClient jdbc, @LocalServerPort int port) {
         this.copy = copy;
         this.jdbc = jdbc;
         this.port = port;

@@ -7,7 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TrialSwitch;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class TrialIT {
 
     @Autowired private TrialSwitch trial;
-    @Autowired private SettingsCopy copy;
+    @Autowired private SettingsReadModel copy;
     @Autowired private JdbcClient jdbc;
     @AutoClose private final Shop shop;
 

@@ -3,14 +3,14 @@ package com.winemall.order.sales;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.PassingTime.awaitAsTimePasses;
 import static com.winemall.order.Shop.WINDOW;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.audit.AuditFacts;
-import com.winemall.audit.CopyRepair;
+import com.winemall.audit.Resync;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -207,7 +207,7 @@ class AllocationIT {
     @Test
     void the_audit_expects_one_offer_for_two_wines_and_the_repair_sends_it(
             @Autowired @Qualifier("dueOffers") AuditFacts due,
-            @Autowired @Qualifier("sendOffersAgain") CopyRepair repair) {
+            @Autowired @Qualifier("sendOffersAgain") Resync repair) {
         planTwoWines();
         csv("PUT", "", kim.email() + " 2 3").expect(200);
         var mail = "ALLOCATION_OFFERED " + kim.id();
@@ -227,7 +227,7 @@ class AllocationIT {
                         .param("now", utc(TestClock.now()))
                         .query(String.class)
                         .list();
-        repair.action().accept(new CopyRepair.Gap(id.value(), Set.of(mail), 0, 0));
+        repair.action().accept(new Resync.Gap(id.value(), Set.of(mail), 0, 0));
 
         assertThat(expected).containsExactly(mail);
         var again = notices.await(it -> it.saleId().equals(id) && it.ticket() == 2);

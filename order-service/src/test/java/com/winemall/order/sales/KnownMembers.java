@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.MemberDirectory;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
-import com.winemall.starter.calls.api.DirectoryApi.Only;
+import com.winemall.starter.clients.api.DirectoryApi.Only;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

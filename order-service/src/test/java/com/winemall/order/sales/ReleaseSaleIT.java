@@ -47,7 +47,7 @@ import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.core.SaleTimes;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.web.EntryWarmUp;
-import com.winemall.starter.timer.Housekeeping;
+import com.winemall.starter.jobs.Housekeeping;
 import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

@@ -20,8 +20,8 @@ import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.starter.notifications.NotificationListener;
-import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.ReplicatedPostgres;
 import com.winemall.test.TestClock;
@@ -283,7 +283,7 @@ class ReplicatedPostgresIT {
 
     private record Confirmed(CustomerId customer, Instant sent, Instant answered) {}
 
-    static final class Probe implements NotificationListener {
+    static final class Probe implements ChannelListener {
 
         private volatile boolean hasReceived;
 

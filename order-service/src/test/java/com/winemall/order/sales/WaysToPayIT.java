@@ -16,7 +16,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.spreadsheets.XlsxWriter;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.io.ByteArrayInputStream;
@@ -46,7 +46,7 @@ class WaysToPayIT {
     private static final String TRANSFER_FOR_CLUB =
             "{\"way\":\"TRANSFER\",\"groupIds\":[\"%s\"]}".formatted(new UUID(0, 1));
 
-    @Autowired private SettingsCopy copy;
+    @Autowired private SettingsReadModel copy;
     @Autowired private JdbcClient jdbc;
     @Autowired private RememberingProvider provider;
     @AutoClose private final Shop shop;

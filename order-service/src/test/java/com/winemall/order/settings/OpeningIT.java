@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -24,10 +24,10 @@ class OpeningIT {
     private static final String OPEN = "{\"open\":true}";
 
     @AutoClose private final Shop shop;
-    private final SettingsCopy copy;
+    private final SettingsReadModel copy;
     private final JdbcClient jdbc;
 
-    OpeningIT(@LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+    OpeningIT(@LocalServerPort int port, SettingsReadModel copy, JdbcClient jdbc) {
         this.shop = new Shop(port);
         this.copy = copy;
         this.jdbc = jdbc;

@@ -3,7 +3,7 @@ package com.winemall.order.settings;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.PassingTime.awaitAsTimePasses;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,9 +20,9 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.settings.Languages;
-import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -61,11 +61,12 @@ class SettingsIT {
 
     @AutoClose private final Shop shop;
 
-    private final RewindGate gate;
-    private final SettingsCopy copy;
+    private final DataLossGate gate;
+    private final SettingsReadModel copy;
     private final JdbcClient jdbc;
 
-    SettingsIT(RewindGate gate, @LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+    SettingsIT(
+            DataLossGate gate, @LocalServerPort int port, SettingsReadModel copy, JdbcClient jdbc) {
         this.gate = gate;
         this.shop = new Shop(port);
         this.copy = copy;

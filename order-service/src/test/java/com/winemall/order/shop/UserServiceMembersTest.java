@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.api.DirectoryApi.Only;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.test.ScriptedServer;

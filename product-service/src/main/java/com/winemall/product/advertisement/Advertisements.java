@@ -1,7 +1,7 @@
 package com.winemall.product.advertisement;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
@@ -14,8 +14,8 @@ import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
 import com.winemall.product.stock.Stocks;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
 /// Asks the ad manager once to stop advertising a product that has run out, and to advertise it
 /// again once it has stayed available for long enough.
 @Component
-class Advertisements implements StockWatcher, DueRows {
+class Advertisements implements StockWatcher, PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(Advertisements.class);
 
@@ -90,7 +90,7 @@ class Advertisements implements StockWatcher, DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "advertisements";
     }
 

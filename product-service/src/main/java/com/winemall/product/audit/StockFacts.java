@@ -2,7 +2,7 @@ package com.winemall.product.audit;
 
 import com.winemall.audit.AuditChanges;
 import com.winemall.audit.AuditFacts;
-import com.winemall.audit.CopyRepair;
+import com.winemall.audit.Resync;
 import com.winemall.contracts.OrderId;
 import com.winemall.product.stock.OpenOrders;
 import org.springframework.context.annotation.Bean;
@@ -127,8 +127,8 @@ class StockFacts {
     }
 
     @Bean
-    CopyRepair correctShipment(OpenOrders orders) {
-        return new CopyRepair(
+    Resync correctShipment(OpenOrders orders) {
+        return new Resync(
                 "shipment",
                 gap ->
                         orders.replace(

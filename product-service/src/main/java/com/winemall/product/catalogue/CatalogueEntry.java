@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;

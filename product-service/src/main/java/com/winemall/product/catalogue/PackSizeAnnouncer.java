@@ -3,8 +3,8 @@ package com.winemall.product.catalogue;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.product.stock.ProductEvents;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 /// Tells order-service which wines are sold in cases. A timer does this, so that it makes no
 /// difference whether the size came from a form or from a file.
 @Component
-class PackSizeAnnouncer implements DueRows {
+class PackSizeAnnouncer implements PollingJob {
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
@@ -23,7 +23,7 @@ class PackSizeAnnouncer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "pack-sizes";
     }
 

@@ -2,9 +2,9 @@ package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
-import com.winemall.starter.pictures.Photo;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.pictures.Photo;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.time.Duration;

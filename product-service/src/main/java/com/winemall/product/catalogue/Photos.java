@@ -1,8 +1,8 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.pictures.Photo;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.web.pictures.Photo;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +17,9 @@ class Photos {
 
     private final CatalogueEntries entries;
     private final ProductPhotos rows;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
-    Photos(CatalogueEntries entries, ProductPhotos rows, FreshIds ids) {
+    Photos(CatalogueEntries entries, ProductPhotos rows, IdGenerator ids) {
         this.entries = entries;
         this.rows = rows;
         this.ids = ids;

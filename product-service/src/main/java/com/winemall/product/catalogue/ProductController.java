@@ -10,12 +10,12 @@ import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.ReviewStockHandler;
 import com.winemall.settings.Gtin;
 import com.winemall.settings.SharedRead;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -65,7 +65,7 @@ class ProductController {
     private final OpenOrders openOrders;
     private final Idempotency idempotency;
     private final TransactionOperations transaction;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
     private final ProductFields fields;
     private final ProductFields changedFields;
@@ -81,7 +81,7 @@ class ProductController {
             OpenOrders openOrders,
             Idempotency idempotency,
             TransactionOperations transaction,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock,
             JsonMapper json,
             Validator validator) {

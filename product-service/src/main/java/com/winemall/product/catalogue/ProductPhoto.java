@@ -1,8 +1,8 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.jpa.EntityWithAssignedId;
-import com.winemall.starter.pictures.Photo;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
+import com.winemall.starter.web.pictures.Photo;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;

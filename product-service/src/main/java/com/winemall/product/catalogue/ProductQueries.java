@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.Titles;
@@ -9,8 +9,8 @@ import com.winemall.product.vocabulary.CurrentTerms;
 import com.winemall.product.vocabulary.TermLists;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.calls.api.StockLookupApi;
-import com.winemall.starter.calls.api.StockLookupApi.WineStock;
+import com.winemall.starter.clients.api.StockLookupApi;
+import com.winemall.starter.clients.api.StockLookupApi.WineStock;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

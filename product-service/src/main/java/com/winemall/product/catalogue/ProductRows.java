@@ -1,6 +1,6 @@
 package com.winemall.product.catalogue;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
 import java.lang.reflect.RecordComponent;

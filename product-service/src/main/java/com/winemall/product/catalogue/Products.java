@@ -1,9 +1,9 @@
 package com.winemall.product.catalogue;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import static com.winemall.starter.jdbc.SqlArrays.ints;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;

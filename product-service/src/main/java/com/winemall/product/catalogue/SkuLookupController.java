@@ -1,6 +1,6 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.starter.calls.api.SkuApi;
+import com.winemall.starter.clients.api.SkuApi;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.calls.api.StockLookupApi;
+import com.winemall.starter.clients.api.StockLookupApi;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;

@@ -2,8 +2,8 @@ package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
-import com.winemall.starter.calls.api.WineLookup;
-import com.winemall.starter.calls.api.WineLookupApi;
+import com.winemall.starter.clients.api.WineLookup;
+import com.winemall.starter.clients.api.WineLookupApi;
 import java.time.Clock;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;

@@ -1,12 +1,12 @@
 package com.winemall.product.imports;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.ImportJob.Status;
 import com.winemall.product.imports.PlannedRow.Outcome;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// them in batches. The transaction that handles a batch also marks it as handled, so work that is
 /// interrupted goes on with the next batch, on any instance.
 @Repository
-class ImportJobs implements DueRows {
+class ImportJobs implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(ImportJobs.class);
 
@@ -52,7 +52,7 @@ class ImportJobs implements DueRows {
     private final JdbcClient jdbc;
     private final ImportWriter writer;
     private final JsonMapper json;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     ImportJobs(
@@ -61,7 +61,7 @@ class ImportJobs implements DueRows {
             JdbcClient jdbc,
             ImportWriter writer,
             JsonMapper json,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.imported = imported;
         this.reversal = reversal;
@@ -222,7 +222,7 @@ class ImportJobs implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "wine-imports";
     }
 

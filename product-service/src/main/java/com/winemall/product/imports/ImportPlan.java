@@ -5,7 +5,7 @@ import com.winemall.product.catalogue.Translations;
 import com.winemall.product.imports.ImportRemark.Code;
 import com.winemall.product.imports.ImportResult.ChangedCell;
 import com.winemall.product.imports.PlannedRow.Outcome;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ImportPlan {
 
     private final KnownWines known;
     private final ImportRules rules;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final ImportMode mode;
     private final Map<String, String> defaults;
 
@@ -47,7 +47,7 @@ final class ImportPlan {
 
     private final List<PlannedRow> rows = new ArrayList<>();
 
-    private ImportPlan(WineList list, KnownWines known, ImportRules rules, FreshIds ids) {
+    private ImportPlan(WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
         this.known = known;
         this.rules = rules;
         this.ids = ids;
@@ -56,7 +56,8 @@ final class ImportPlan {
     }
 
     /// @param known is changed: it gets the wines that the list adds
-    static List<PlannedRow> of(WineList list, KnownWines known, ImportRules rules, FreshIds ids) {
+    static List<PlannedRow> of(
+            WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
         var plan = new ImportPlan(list, known, rules, ids);
         list.forEachRow(row -> plan.rows.add(plan.planned(row)));
         return plan.rows;

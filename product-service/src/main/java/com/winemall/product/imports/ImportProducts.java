@@ -1,6 +1,6 @@
 package com.winemall.product.imports;
 
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -16,14 +16,14 @@ class ImportProducts {
     private final ImportRules rules;
     private final ImportWriter writer;
     private final ImportJobs jobs;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     ImportProducts(
             ProductSheet sheet,
             ImportRules rules,
             ImportWriter writer,
             ImportJobs jobs,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.sheet = sheet;
         this.rules = rules;
         this.writer = writer;

@@ -7,10 +7,10 @@ import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
 import com.winemall.product.stock.Stocks;
-import com.winemall.starter.deadletter.DeadLetterWriter;
+import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.messaging.deadletter.DeadLetterWriter;
+import com.winemall.starter.messaging.outbox.Outbox;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.springframework.validation.annotation.Validated;
 /// Opens a request for each product that runs low, unless one is already under way. It then calls
 /// the factory until the factory accepts the order or the last retry has failed.
 @Component
-class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
+class FactoryCalls extends LeasedJob<Replenishment> implements StockWatcher {
 
     /// The consumer named in the dead letter of a failed request. When the letter is redriven, this
     /// consumer opens the request again.

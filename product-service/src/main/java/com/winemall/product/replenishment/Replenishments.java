@@ -1,8 +1,8 @@
 package com.winemall.product.replenishment;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.ints;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
@@ -12,7 +12,7 @@ import com.winemall.product.replenishment.DeliveryController.DeliveryNotice;
 import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.product.stock.ReceiveStockHandler.Outcome;
 import com.winemall.product.stock.Shortfall;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Instant;
@@ -38,9 +38,9 @@ class Replenishments {
             "id, product_id, quantity, status, attempts, last_error, created_at, updated_at";
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
-    Replenishments(JdbcClient jdbc, FreshIds ids) {
+    Replenishments(JdbcClient jdbc, IdGenerator ids) {
         this.jdbc = jdbc;
         this.ids = ids;
     }

@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
-import static com.winemall.starter.jdbc.SqlArrays.ints;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.Bottling;
@@ -18,7 +18,7 @@ import com.winemall.product.vocabulary.TermLists;
 import com.winemall.product.vocabulary.TermsChanged;
 import com.winemall.settings.Languages;
 import com.winemall.settings.Messages;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Writes the texts and terms by which products are searched and sorted. A timer catches up on
 /// products that a migration, a large import or a changed term has left without them.
 @Component
-class SearchTexts implements DueRows {
+class SearchTexts implements PollingJob {
 
     private static final Messages WORDS = Messages.named("wine-search");
 
@@ -55,7 +55,7 @@ class SearchTexts implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "search-texts";
     }
 

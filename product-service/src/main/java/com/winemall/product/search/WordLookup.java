@@ -1,6 +1,6 @@
 package com.winemall.product.search;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -16,9 +16,9 @@ public class CorrectStockHandler {
 
     private final MovementAuthors authors;
     private final StockChanges changes;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
-    CorrectStockHandler(MovementAuthors authors, StockChanges changes, FreshIds ids) {
+    CorrectStockHandler(MovementAuthors authors, StockChanges changes, IdGenerator ids) {
         this.authors = authors;
         this.changes = changes;
         this.ids = ids;

@@ -1,13 +1,13 @@
 package com.winemall.product.stock;
 
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
 /// Tells orders that are queued for stock their new positions.
 @Component
-class QueuePositions implements DueRows {
+class QueuePositions implements PollingJob {
 
     private final Stocks stocks;
     private final Outbox outbox;
@@ -18,7 +18,7 @@ class QueuePositions implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "queue-positions";
     }
 

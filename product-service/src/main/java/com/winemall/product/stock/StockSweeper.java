@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 /// Ends expired holds, ends expired waits, and serves queues, also for products that no order asks
 /// for. The available units do not depend on it, because an expired hold does not count.
 @Component
-class StockSweeper implements DueRows {
+class StockSweeper implements PollingJob {
 
     private final Stocks stocks;
     private final StockChanges changes;
@@ -22,7 +22,7 @@ class StockSweeper implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "stock";
     }
 

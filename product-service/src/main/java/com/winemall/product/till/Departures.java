@@ -1,6 +1,6 @@
 package com.winemall.product.till;
 
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

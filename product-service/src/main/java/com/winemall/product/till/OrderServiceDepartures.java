@@ -1,10 +1,10 @@
 package com.winemall.product.till;
 
-import com.winemall.starter.calls.ServiceClients;
-import com.winemall.starter.calls.ShopService;
-import com.winemall.starter.calls.api.DepartureLookupApi;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
-import com.winemall.starter.calls.api.DepartureLookupApi.DepartureLookup;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.DepartureLookupApi;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.DepartureLookup;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;

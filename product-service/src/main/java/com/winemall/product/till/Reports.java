@@ -1,13 +1,13 @@
 package com.winemall.product.till;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import static com.winemall.starter.jdbc.SqlArrays.ints;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Movement;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

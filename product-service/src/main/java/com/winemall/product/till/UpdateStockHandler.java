@@ -15,7 +15,7 @@ import com.winemall.product.till.NumberedWines.Match;
 import com.winemall.product.till.StockUpdateResult.Outcome;
 import com.winemall.product.till.StockUpdateResult.StockLineResult;
 import com.winemall.product.till.StockUpdateResult.WineStockChange;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package com.winemall.product.vocabulary;
 
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.InvalidField;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +20,10 @@ class ChangeTermsHandler {
     private final OwnTerms own;
     private final EnteredNames entered;
     private final ApplicationEventPublisher events;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     ChangeTermsHandler(
-            OwnTerms own, EnteredNames entered, ApplicationEventPublisher events, FreshIds ids) {
+            OwnTerms own, EnteredNames entered, ApplicationEventPublisher events, IdGenerator ids) {
         this.own = own;
         this.entered = entered;
         this.events = events;

@@ -1,7 +1,7 @@
 package com.winemall.product.vocabulary;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

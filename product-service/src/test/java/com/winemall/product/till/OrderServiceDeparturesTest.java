@@ -2,8 +2,8 @@ package com.winemall.product.till;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.clients.Instances;
+import com.winemall.starter.clients.ServiceClients;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
 import java.util.Set;

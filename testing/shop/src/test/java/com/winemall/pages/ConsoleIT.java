@@ -408,7 +408,7 @@ class ConsoleIT extends ConsoleTest {
     @Test
     void a_rewind_and_a_differing_clock_are_shown_until_the_rewind_is_resolved() {
         var id = "018f0000-0000-7000-8000-0000000000bb";
-        var rewind =
+        var loss =
                 Map.of(
                         "id",
                         id,
@@ -422,7 +422,7 @@ class ConsoleIT extends ConsoleTest {
                         "service",
                         "order-service",
                         "rewind",
-                        rewind,
+                        loss,
                         "differingClocks",
                         List.of(clock));
         var resolution = "/api/databases/order-service/rewinds/%s/resolution".formatted(id);

@@ -3,7 +3,7 @@ package com.winemall.shop;
 import com.winemall.allinone.Services;
 import com.winemall.embedded.FreePorts;
 import com.winemall.simulators.SimulatorsApplication;
-import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.clients.ShopService;
 import com.winemall.test.Backends;
 import com.winemall.test.RunningClock;
 import com.winemall.test.TestClock;

@@ -37,7 +37,7 @@ import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import com.winemall.simulation.SimulatedService.Following;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

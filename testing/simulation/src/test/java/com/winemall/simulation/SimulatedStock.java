@@ -19,7 +19,7 @@ import com.winemall.product.stock.Movement;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.simulation.SimulatedService.Following;
-import com.winemall.starter.calls.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -89,8 +89,7 @@ final class StaffActions {
                             4,
                             order -> order.hold() == FulfilmentHold.REVIEW,
                             StaffActions::endReview),
-                    new Action(
-                            "a database goes back", 2, in(PREPARING, READY), StaffActions::rewind),
+                    new Action("a database goes back", 2, in(PREPARING, READY), StaffActions::loss),
                     new Action("the audit names an order", 1, PAID, StaffActions::putInDoubt),
                     new Action(
                             "acknowledge a finding",
@@ -317,7 +316,7 @@ final class StaffActions {
     }
 
     /// The cellar goes on with its work until the audit has run, which may name the order.
-    private static void rewind(Turn turn) {
+    private static void loss(Turn turn) {
         turn.shop().orders.isShippingStopped = true;
         turn.tell("A database goes back in time.");
         pack(turn);

@@ -40,8 +40,8 @@ public final class ArchitectureRules {
                                     "org.springframework.kafka..",
                                     "org.springframework.web..",
                                     "tools.jackson..",
-                                    "com.winemall.starter.web..",
-                                    "com.winemall.starter.jdbc.."))
+                                    "com.winemall.starter.web",
+                                    "com.winemall.starter.database.jdbc.."))
                     .allowEmptyShould(true);
 
     /// Adapters depend on the root of their feature, never on each other.

@@ -74,9 +74,9 @@ class FailoverIT {
 
         replica.takeOver();
 
-        operator.awaitRewinds("product-service");
+        operator.awaitDataLosses("product-service");
         // The operator lets the shop sell again too early.
-        operator.resolveRewinds();
+        operator.resolveDataLosses();
         var later = buy(rare, 2);
         operator.awaitFindings(first.id, other.id);
         assertHeld(first);
@@ -103,7 +103,7 @@ class FailoverIT {
 
         replica.takeOver();
 
-        operator.awaitRewinds("order-service");
+        operator.awaitDataLosses("order-service");
         assertThat(
                         request(nextCustomer(), "/api/orders", orderOf(wine, 1, null))
                                 .body()
@@ -166,7 +166,7 @@ class FailoverIT {
 
         replica.takeOver();
 
-        operator.awaitRewinds(
+        operator.awaitDataLosses(
                 "user-service",
                 "product-service",
                 "order-service",
@@ -188,7 +188,7 @@ class FailoverIT {
                 cancelled.id, refundedOnce.id, paid.id, unpaid.id, release, campaign);
         assertHeld(cancelled);
         operator.repairAll();
-        operator.resolveRewinds();
+        operator.resolveDataLosses();
 
         assertEnded(cancelled, CANCELLED_MAIL);
         assertKept(refundedTwice, PRICE);
@@ -232,7 +232,7 @@ class FailoverIT {
             replica.takeOver();
         }
 
-        operator.awaitRewinds(
+        operator.awaitDataLosses(
                 "order-service", "product-service", "order-orchestrator", "coupon-service");
         operator.awaitFindings(
                 withoutCoupon.id,

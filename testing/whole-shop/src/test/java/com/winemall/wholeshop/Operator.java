@@ -40,7 +40,7 @@ final class Operator {
     }
 
     /// Waits until the databases of exactly these services are known to have gone back.
-    void awaitRewinds(String... services) {
+    void awaitDataLosses(String... services) {
         eventually()
                 .untilAsserted(() ->
                         assertThat(rewound())
@@ -48,7 +48,7 @@ final class Operator {
                                 .containsExactlyInAnyOrder(services));
     }
 
-    void resolveRewinds() {
+    void resolveDataLosses() {
         for (var database : rewound()) {
             var path =
                     "/api/databases/%s/rewinds/%s/resolution"
@@ -108,7 +108,7 @@ final class Operator {
         eventually()
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> {
-                    resolveRewinds();
+                    resolveDataLosses();
                     for (var finding : findings()) {
                         OUT.printf("left open: %s%n", describe(finding));
                         post(

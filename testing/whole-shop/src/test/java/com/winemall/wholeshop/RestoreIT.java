@@ -91,7 +91,7 @@ class RestoreIT {
             awaitWorkInProgress(orders);
             operator.awaitFindings(lostOrder);
             operator.repairAll();
-            nothingIsSoldUntilTheRewindIsResolved(customer, wine);
+            nothingIsSoldUntilTheDataLossIsResolved(customer, wine);
             var restored = orders.known();
             assertThat(restored)
                     .containsKeys(placedBefore.toArray(String[]::new))
@@ -117,15 +117,15 @@ class RestoreIT {
                                 .anyMatch(check -> check.contains("is PREPARING, its saga at")));
     }
 
-    private void nothingIsSoldUntilTheRewindIsResolved(Customer customer, String wine) {
+    private void nothingIsSoldUntilTheDataLossIsResolved(Customer customer, String wine) {
         var body = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
         var refusal =
                 MALL.client()
                         .post("/api/orders", customer.accessToken(), body, Map.of())
                         .expect(503);
         assertThat(refusal.body().get("code").asString()).isEqualTo("SELLING_STOPPED");
-        operator.awaitRewinds("order-service");
-        operator.resolveRewinds();
+        operator.awaitDataLosses("order-service");
+        operator.resolveDataLosses();
     }
 
     /// Leaves an empty PostgreSQL running, and the services stopped.

@@ -2,13 +2,13 @@ package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
-import com.winemall.starter.calls.api.Profile;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
@@ -16,9 +16,9 @@ import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.email.ConfirmEmailHandler;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.LeaveHandler;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
@@ -77,7 +77,7 @@ class MemberController {
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
     private final AdvertisingConsents consents;
-    private final LeaveHandler leave;
+    private final DeleteAccountHandler leave;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
     private final Sessions sessions;
@@ -92,7 +92,7 @@ class MemberController {
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
             AdvertisingConsents consents,
-            LeaveHandler leave,
+            DeleteAccountHandler leave,
             PasswordVerifier verifier,
             Passwords passwords,
             Sessions sessions,

@@ -1,9 +1,9 @@
 package com.winemall.user.account;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.EmailAddress;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// [ALTCHA](https://altcha.org). A challenge is signed for one e-mail address, and its solution
 /// opens one account. Otherwise that account could be deleted and opened again for free.
 @Component
-class ProofsOfWork implements KeepsRows {
+class ProofsOfWork implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(ProofsOfWork.class);
     private static final Duration VALID_FOR = Duration.ofMinutes(10);
@@ -88,8 +88,9 @@ class ProofsOfWork implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("spent_challenge", "spent_at < :before", SPENT_KEPT_FOR));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("spent_challenge", "spent_at < :before", SPENT_KEPT_FOR));
     }
 
     private ProblemException proofRequired(EmailAddress email) {

@@ -1,12 +1,12 @@
 package com.winemall.user.apikey;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SecurityChange;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.Caller;
@@ -50,7 +50,7 @@ public class ApiKeys {
     private final Administrators administrators;
     private final Revocations revocations;
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     ApiKeys(
@@ -58,7 +58,7 @@ public class ApiKeys {
             Administrators administrators,
             Revocations revocations,
             JdbcClient jdbc,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.securityChanges = securityChanges;
         this.administrators = administrators;

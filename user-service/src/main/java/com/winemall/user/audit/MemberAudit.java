@@ -2,12 +2,12 @@ package com.winemall.user.audit;
 
 import com.winemall.audit.AuditChanges;
 import com.winemall.audit.AuditFacts;
-import com.winemall.audit.CopyRepair;
+import com.winemall.audit.Resync;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.PaidOrderListener;
-import com.winemall.user.member.LeaveHandler;
+import com.winemall.user.member.DeleteAccountHandler;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -92,8 +92,8 @@ class MemberAudit {
     }
 
     @Bean
-    CopyRepair republishMember(RepublishMemberHandler handler) {
-        return new CopyRepair(
+    Resync republishMember(RepublishMemberHandler handler) {
+        return new Resync(
                 "member",
                 gap ->
                         handler.handle(
@@ -103,14 +103,13 @@ class MemberAudit {
     }
 
     @Bean
-    CopyRepair deleteMemberAgain(LeaveHandler handler) {
-        return new CopyRepair(
-                "deleted-member", gap -> handler.deleteAgain(new CustomerId(gap.id())));
+    Resync deleteMemberAgain(DeleteAccountHandler handler) {
+        return new Resync("deleted-member", gap -> handler.deleteAgain(new CustomerId(gap.id())));
     }
 
     @Bean
-    CopyRepair correctGrade(PaidOrderListener grades, TransactionOperations transaction) {
-        return new CopyRepair(
+    Resync correctGrade(PaidOrderListener grades, TransactionOperations transaction) {
+        return new Resync(
                 "grade",
                 gap -> {
                     var customer =

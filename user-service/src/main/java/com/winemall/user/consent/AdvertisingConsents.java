@@ -1,7 +1,7 @@
 package com.winemall.user.consent;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
@@ -29,14 +29,14 @@ public class AdvertisingConsents {
     private final Members members;
     private final MemberEvents events;
     private final ConsentEntries entries;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     AdvertisingConsents(
             Members members,
             MemberEvents events,
             ConsentEntries entries,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.members = members;
         this.events = events;

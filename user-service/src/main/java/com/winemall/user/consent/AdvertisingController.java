@@ -1,6 +1,6 @@
 package com.winemall.user.consent;
 
-import com.winemall.starter.calls.api.Profile;
+import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;

@@ -1,6 +1,6 @@
 package com.winemall.user.consent;
 
-import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.Member;
 import jakarta.persistence.Column;

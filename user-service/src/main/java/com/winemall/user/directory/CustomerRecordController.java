@@ -15,7 +15,7 @@ import com.winemall.user.member.AccountBlock;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.ConsentStatement;
-import com.winemall.user.member.LeaveHandler;
+import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
@@ -56,7 +56,7 @@ class CustomerRecordController {
     private final CustomerGroups groups;
     private final AdvertisingConsents consents;
     private final ClaimAccountHandler claimAccount;
-    private final LeaveHandler leave;
+    private final DeleteAccountHandler leave;
     private final Sessions sessions;
     private final Revocations revocations;
     private final Clock clock;
@@ -67,7 +67,7 @@ class CustomerRecordController {
             CustomerGroups groups,
             AdvertisingConsents consents,
             ClaimAccountHandler claimAccount,
-            LeaveHandler leave,
+            DeleteAccountHandler leave,
             Sessions sessions,
             Revocations revocations,
             Clock clock) {

@@ -1,6 +1,6 @@
 package com.winemall.user.directory;
 
-import com.winemall.starter.calls.api.DirectoryApi;
+import com.winemall.starter.clients.api.DirectoryApi;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,6 +1,6 @@
 package com.winemall.user.directory;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;

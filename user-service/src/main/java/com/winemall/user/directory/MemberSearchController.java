@@ -1,7 +1,7 @@
 package com.winemall.user.directory;
 
-import com.winemall.starter.calls.api.MemberLookupApi;
-import com.winemall.starter.calls.api.Profile;
+import com.winemall.starter.clients.api.MemberLookupApi;
+import com.winemall.starter.clients.api.Profile;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;

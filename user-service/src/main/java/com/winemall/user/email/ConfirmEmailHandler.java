@@ -8,7 +8,7 @@ import com.winemall.user.email.EmailTokens.AskedBy;
 import com.winemall.user.email.EmailTokens.Purpose;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailClaims;
+import com.winemall.user.member.EmailLocks;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.FormerMailboxes;
 import com.winemall.user.member.FreshLoginRequired;
@@ -35,7 +35,7 @@ public class ConfirmEmailHandler {
     private static final Logger log = LoggerFactory.getLogger(ConfirmEmailHandler.class);
 
     private final Members members;
-    private final EmailClaims claims;
+    private final EmailLocks claims;
     private final PasswordVerifier verifier;
     private final EmailTokens tokens;
     private final MailboxQuota quota;
@@ -45,7 +45,7 @@ public class ConfirmEmailHandler {
 
     ConfirmEmailHandler(
             Members members,
-            EmailClaims claims,
+            EmailLocks claims,
             PasswordVerifier verifier,
             EmailTokens tokens,
             MailboxQuota quota,

@@ -1,12 +1,12 @@
 package com.winemall.user.email;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.secret.RandomToken;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /// Tokens for links in mails. Owning the token proves access to the mailbox.
 @Component
-public class EmailTokens implements KeepsRows {
+public class EmailTokens implements RetentionPolicyProvider {
 
     /// The most tokens for one purpose that a member can have at a time, so that a stranger cannot
     /// flood a mailbox.
@@ -134,8 +134,9 @@ public class EmailTokens implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("email_token", "expires_at <= :before", Duration.ZERO));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("email_token", "expires_at <= :before", Duration.ZERO));
     }
 
     /// Each has a quota of its own, so that a stranger cannot keep staff from helping a customer.

@@ -1,9 +1,9 @@
 package com.winemall.user.email;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 /// Limits the links to addresses that are not confirmed. One mailbox has any number of addresses,
 /// so a stranger could otherwise flood it by signing up with each.
 @Component
-class MailboxQuota implements KeepsRows {
+class MailboxQuota implements RetentionPolicyProvider {
 
     static final int LINKS_MAX = 10;
 
@@ -59,7 +59,7 @@ class MailboxQuota implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("mailbox_quota", "since <= :before", PERIOD));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(RetentionPolicy.forTable("mailbox_quota", "since <= :before", PERIOD));
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.user.group;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.Member;
@@ -37,14 +37,14 @@ public class CustomerGroups {
     private final Members members;
     private final MemberEvents events;
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     CustomerGroups(
             GroupDefinitions definitions,
             Members members,
             MemberEvents events,
             JdbcClient jdbc,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.definitions = definitions;
         this.members = members;
         this.events = events;

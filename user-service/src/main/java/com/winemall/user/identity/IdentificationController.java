@@ -1,6 +1,6 @@
 package com.winemall.user.identity;
 
-import com.winemall.starter.calls.api.Profile;
+import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -24,14 +24,14 @@ class IdentificationController {
 
     private final AdvertisingConsents consents;
     private final Optional<AdultCheck> agency;
-    private final People people;
+    private final IdentifiedPeople people;
     private final AgeLimit ageLimit;
     private final Clock clock;
 
     IdentificationController(
             AdvertisingConsents consents,
             Optional<AdultCheck> agency,
-            People people,
+            IdentifiedPeople people,
             AgeLimit ageLimit,
             Clock clock) {
         this.consents = consents;

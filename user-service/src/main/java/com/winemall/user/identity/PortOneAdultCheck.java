@@ -5,7 +5,7 @@ import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.ProviderStatus.State;
 import com.winemall.settings.Providers;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.HttpTimeouts;
 import java.time.Duration;
@@ -43,11 +43,12 @@ class PortOneAdultCheck implements AdultCheck {
     private final RestClient http;
     private final String storeId;
     private final String channelKey;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     /// @throws InvalidSetting if a setting without a default is missing
     @Autowired
-    PortOneAdultCheck(IdentificationSettings settings, RestClient.Builder builder, FreshIds ids) {
+    PortOneAdultCheck(
+            IdentificationSettings settings, RestClient.Builder builder, IdGenerator ids) {
         this(URL, TIME_LIMIT, settings, builder, ids);
     }
 
@@ -56,7 +57,7 @@ class PortOneAdultCheck implements AdultCheck {
             Duration timeLimit,
             IdentificationSettings settings,
             RestClient.Builder builder,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.ids = ids;
         this.storeId = require("store-id", settings.storeId());
         this.channelKey = require("channel-key", settings.channelKey());

@@ -3,7 +3,7 @@ package com.winemall.user.identity;
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.Providers;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -18,10 +18,10 @@ class SimulatedAdultCheck implements AdultCheck {
     private static final String ADULT = "tok_adult";
 
     private final AgeLimit ageLimit;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
-    SimulatedAdultCheck(AgeLimit ageLimit, FreshIds ids, Clock clock) {
+    SimulatedAdultCheck(AgeLimit ageLimit, IdGenerator ids, Clock clock) {
         this.ageLimit = ageLimit;
         this.ids = ids;
         this.clock = clock;

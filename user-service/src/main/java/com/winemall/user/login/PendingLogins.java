@@ -1,11 +1,11 @@
 package com.winemall.user.login;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.secret.RandomToken;
@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Keeps a login at a provider between two requests of a browser: first its [Authorization], then
 /// an [Identity] that has no account yet. Each can be taken once.
 @Component
-class PendingLogins implements KeepsRows {
+class PendingLogins implements RetentionPolicyProvider {
 
     static final Duration LIFETIME = Duration.ofMinutes(10);
 
@@ -71,7 +71,8 @@ class PendingLogins implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("provider_login", "expires_at <= :before", Duration.ZERO));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("provider_login", "expires_at <= :before", Duration.ZERO));
     }
 }

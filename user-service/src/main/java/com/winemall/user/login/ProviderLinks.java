@@ -1,10 +1,10 @@
 package com.winemall.user.login;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.user.member.LeaveListener;
+import com.winemall.user.member.AccountDeletionListener;
 import com.winemall.user.member.Member;
 import com.winemall.user.oidc.Identity;
 import java.time.Clock;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 /// because a stranger may have made it, with a stolen password or by signing up with the member's
 /// address.
 @Component
-class ProviderLinks implements LeaveListener {
+class ProviderLinks implements AccountDeletionListener {
 
     private static final String IN_FORCE =
             """
@@ -106,7 +106,7 @@ class ProviderLinks implements LeaveListener {
         delete(member, null);
     }
 
-    /// Deletes links, and leaves it to [UnlinkCalls] to end them at their providers.
+    /// Deletes links, and leaves it to [UnlinkJob] to end them at their providers.
     ///
     /// @param provider null for all
     void delete(CustomerId member, @Nullable String provider) {

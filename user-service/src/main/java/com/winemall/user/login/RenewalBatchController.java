@@ -1,6 +1,6 @@
 package com.winemall.user.login;
 
-import com.winemall.starter.messaging.Outage;
+import com.winemall.starter.Outage;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;

@@ -1,10 +1,10 @@
 package com.winemall.user.member;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.bytes;
+import static com.winemall.starter.database.jdbc.SqlArrays.bytes;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import java.time.Clock;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 /// Mailboxes that accounts had and gave up, as keyed hashes. A new account with one of them cannot
 /// take part in sales and campaigns that are already open, and an import does not bring them back.
 @Component
-public class FormerMailboxes implements KeepsRows {
+public class FormerMailboxes implements RetentionPolicyProvider {
 
     /// How long a mailbox is remembered. It is longer than any sale or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
@@ -62,8 +62,9 @@ public class FormerMailboxes implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("former_mailbox", "left_at <= :before", REMEMBERED_FOR));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("former_mailbox", "left_at <= :before", REMEMBERED_FOR));
     }
 
     private byte[] hash(EmailAddress email) {

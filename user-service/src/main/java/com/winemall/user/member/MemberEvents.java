@@ -5,9 +5,9 @@ import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.messaging.outbox.Outbox;
 import com.winemall.starter.secret.LinkTokens;
 import com.winemall.starter.secret.Secret;
 import java.time.Clock;
@@ -22,11 +22,15 @@ public class MemberEvents {
     private final Outbox outbox;
     private final MemberChanges published;
     private final LinkTokens links;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     MemberEvents(
-            Outbox outbox, MemberChanges published, ServiceKeys keys, FreshIds ids, Clock clock) {
+            Outbox outbox,
+            MemberChanges published,
+            ServiceKeys keys,
+            IdGenerator ids,
+            Clock clock) {
         this.outbox = outbox;
         this.published = published;
         this.links = new LinkTokens(keys);

@@ -2,26 +2,26 @@ package com.winemall.user.member;
 
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds members and publishes their registration. [EmailClaims] decides between two sign-ups with
+/// Adds members and publishes their registration. [EmailLocks] decides between two sign-ups with
 /// one e-mail address.
 @Component
 @Transactional
 public class RegisterMembersHandler {
 
     private final Members members;
-    private final EmailClaims claims;
+    private final EmailLocks claims;
     private final MemberEvents events;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     RegisterMembersHandler(
-            Members members, EmailClaims claims, MemberEvents events, FreshIds ids, Clock clock) {
+            Members members, EmailLocks claims, MemberEvents events, IdGenerator ids, Clock clock) {
         this.members = members;
         this.claims = claims;
         this.events = events;

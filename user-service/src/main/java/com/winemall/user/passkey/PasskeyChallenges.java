@@ -1,10 +1,10 @@
 package com.winemall.user.passkey;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
 import java.security.MessageDigest;
@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// The challenges that devices sign. A challenge carries its expiry and an HMAC, so any instance
 /// can check it, and asking for one stores nothing. It gets a row only when it is spent.
 @Component
-public class PasskeyChallenges implements KeepsRows {
+public class PasskeyChallenges implements RetentionPolicyProvider {
 
     private static final Duration VALID_FOR = Duration.ofMinutes(10);
 
@@ -66,8 +66,10 @@ public class PasskeyChallenges implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("spent_passkey_challenge", "spent_at < :before", SPENT_KEPT_FOR));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable(
+                        "spent_passkey_challenge", "spent_at < :before", SPENT_KEPT_FOR));
     }
 
     private boolean isValid(String challenge, String scope) {

@@ -1,9 +1,9 @@
 package com.winemall.user.passkey;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.SecurityLog;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 public class Passkeys {
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
-    Passkeys(JdbcClient jdbc, FreshIds ids, Clock clock) {
+    Passkeys(JdbcClient jdbc, IdGenerator ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.clock = clock;

@@ -1,10 +1,10 @@
 package com.winemall.user.password;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.RetryLater;
 import com.winemall.user.UserProblem;
 import java.time.Clock;
@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// the time a comparison ends, the attempt is refused without revealing its result. So parallel
 /// attempts get no more answers than sequential ones.
 @Component
-public class LoginAttempts implements KeepsRows {
+public class LoginAttempts implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(LoginAttempts.class);
 
@@ -127,8 +127,9 @@ public class LoginAttempts implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("password_guess", "last_at < :before", FORGOTTEN_AFTER));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("password_guess", "last_at < :before", FORGOTTEN_AFTER));
     }
 
     private static RetryLater locked(Duration remaining) {

@@ -1,10 +1,10 @@
 package com.winemall.user.session;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Revocation.EndedLogin;
 import java.time.Clock;
@@ -23,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// The access tokens that were revoked before they expired. They belong to earlier versions of
 /// members, to logins that have ended, and to API keys. Each gateway reads the news every second.
 @Component
-public class Revocations implements KeepsRows {
+public class Revocations implements RetentionPolicyProvider {
 
     /// A revocation is kept for longer than any access token lives, including those for load tests.
     private static final Duration KEPT_FOR = Duration.ofMinutes(65);
@@ -117,7 +117,8 @@ public class Revocations implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("token_revocation", "revoked_at < :before", KEPT_FOR));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("token_revocation", "revoked_at < :before", KEPT_FOR));
     }
 }

@@ -1,14 +1,14 @@
 package com.winemall.user.session;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.SqlArrays;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
@@ -41,7 +41,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 /// login, a row of `refresh_family`, is then ended. [Revocations] lists each login that has ended,
 /// so its access tokens end with it.
 @Component
-public class Sessions implements KeepsRows {
+public class Sessions implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(Sessions.class);
     private static final Duration REPEATABLE_FOR = Duration.ofSeconds(30);
@@ -54,14 +54,14 @@ public class Sessions implements KeepsRows {
     public static final String PROVIDER_LOGIN_CLAIM = "provider_login";
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Revocations revocations;
     private final ServiceSecret secret;
     private final Clock clock;
 
     Sessions(
             JdbcClient jdbc,
-            FreshIds ids,
+            IdGenerator ids,
             Revocations revocations,
             ServiceSecret secret,
             Clock clock) {
@@ -266,10 +266,10 @@ public class Sessions implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
+    public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                OldRows.in("refresh_token", "expires_at <= :before", Duration.ZERO),
-                OldRows.in(
+                RetentionPolicy.forTable("refresh_token", "expires_at <= :before", Duration.ZERO),
+                RetentionPolicy.forTable(
                         "refresh_family",
 """
 created_at <= :before

@@ -3,7 +3,7 @@ package com.winemall.user.staff;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Role;
 import com.winemall.user.apikey.ApiKeys;
-import com.winemall.user.member.LeaveListener;
+import com.winemall.user.member.AccountDeletionListener;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import org.springframework.stereotype.Component;
@@ -15,7 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// the second factor and loss of the role counts as one.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class AccountRecovery implements LeaveListener {
+public class AccountRecovery implements AccountDeletionListener {
 
     private final Members members;
     private final ApiKeys keys;

@@ -1,7 +1,7 @@
 package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.calls.api.AdministratorLookupApi;
+import com.winemall.starter.clients.api.AdministratorLookupApi;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;

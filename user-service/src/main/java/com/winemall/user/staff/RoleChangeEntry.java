@@ -1,7 +1,7 @@
 package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.Member;
 import jakarta.persistence.Entity;

@@ -3,7 +3,7 @@ package com.winemall.user.staff;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
@@ -48,7 +48,7 @@ class StaffRoles {
     private final Revocations revocations;
     private final StaffInvitations invitations;
     private final RoleChangeEntries history;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     StaffRoles(
@@ -63,7 +63,7 @@ class StaffRoles {
             Revocations revocations,
             StaffInvitations invitations,
             RoleChangeEntries history,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.recovery = recovery;
         this.securityChanges = securityChanges;

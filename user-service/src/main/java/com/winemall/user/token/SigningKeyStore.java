@@ -1,6 +1,6 @@
 package com.winemall.user.token;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -12,8 +12,8 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.LoadedAtStart;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.worker.LoadedAtStart;
 import com.winemall.tokens.Es256;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.winemall.contracts.Language;
-import com.winemall.starter.commit.AfterCommit;
-import com.winemall.starter.messaging.Outage;
+import com.winemall.starter.Outage;
+import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserServiceTest;
 import java.time.Instant;

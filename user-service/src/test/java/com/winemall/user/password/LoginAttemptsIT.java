@@ -3,7 +3,7 @@ package com.winemall.user.password;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.winemall.starter.timer.Housekeeping;
+import com.winemall.starter.jobs.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package com.winemall.user.session;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.starter.timer.Housekeeping;
+import com.winemall.starter.jobs.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;

@@ -1,6 +1,7 @@
 package com.winemall.audit.order;
 
-import com.winemall.starter.calls.ReadTimeout;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.winemall.starter.clients.ReadTimeout;
 import java.util.Set;
 import org.springframework.web.service.annotation.GetExchange;
 
@@ -11,8 +12,9 @@ public interface AuditTimingApi {
     @GetExchange("/lookups/audit-timing")
     AuditTiming timing();
 
-    /// @param rewinds keep all orders in the shop until an audit of everything, begun after this
+    /// @param dataLosses keep all orders in the shop until an audit of everything, begun after this
     ///   answer, names them in its [Doubts]
     /// @param isReleaseStarting whether a crowd is about to enter a release, or has just done so
-    record AuditTiming(Set<NoticedRewind> rewinds, boolean isReleaseStarting) {}
+    record AuditTiming(
+            @JsonProperty("rewinds") Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
 }

@@ -1,7 +1,7 @@
 package com.winemall.audit.order;
 
 import com.winemall.contracts.CouponCode;
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;

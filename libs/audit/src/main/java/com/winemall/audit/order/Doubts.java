@@ -8,4 +8,4 @@ import java.util.Set;
 /// @param held the subjects of the open findings whose rules hold an order
 /// @param accepted the orders whose differences from the provider's ledger are acknowledged
 /// @param audited the rewinds after which the audit has checked all orders
-public record Doubts(Set<OrderId> held, Set<OrderId> accepted, Set<NoticedRewind> audited) {}
+public record Doubts(Set<OrderId> held, Set<OrderId> accepted, Set<NoticedDataLoss> audited) {}

@@ -1,6 +1,6 @@
 package com.winemall.audit.order;
 
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PutExchange;
 

@@ -1,6 +1,6 @@
 package com.winemall.audit.order;
 
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import jakarta.validation.Valid;
 import java.util.List;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -11,5 +11,5 @@ import org.springframework.web.service.annotation.PostExchange;
 public interface MissingMailApi {
 
     @PostExchange("/repairs/order-mails")
-    void write(@RequestBody List<@Valid RestatedEvent> events);
+    void write(@RequestBody List<@Valid RepublishedEvent> events);
 }

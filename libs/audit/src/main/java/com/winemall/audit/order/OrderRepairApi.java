@@ -2,7 +2,7 @@ package com.winemall.audit.order;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.List;

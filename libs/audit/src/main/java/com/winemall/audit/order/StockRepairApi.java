@@ -1,6 +1,6 @@
 package com.winemall.audit.order;
 
-import com.winemall.starter.calls.ReadTimeout;
+import com.winemall.starter.clients.ReadTimeout;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -22,7 +22,7 @@ import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.ScriptReply;
 import com.winemall.firstcome.redis.Watermarks;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 /// admission or a lot is returned only after PostgreSQL has stored it.
 ///
 /// Every method throws Spring's `DataAccessException` if Redis does not answer, and
-/// [com.winemall.starter.commit.GroupCommit.Overloaded] if too many requests wait for a commit. An
-/// admission that was decided before the exception is stored by a `ReconcilerWorker`, and a
-/// repeated request returns it.
+/// [com.winemall.starter.database.commit.GroupCommit.Overloaded] if too many requests wait for a
+/// commit. An admission that was decided before the exception is stored by a `ReconcilerWorker`,
+/// and a repeated request returns it.
 public class AdmissionService {
 
     private static final String IN_LOTTERY = "IN_LOTTERY";
@@ -69,7 +69,7 @@ public class AdmissionService {
     private final JdbcPools pools;
     private final JdbcAdmissions admissions;
     private final DirtyPools dirtyPools;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Duration timeout;
     private final SecureRandom random = new SecureRandom();
 
@@ -87,7 +87,7 @@ public class AdmissionService {
             JdbcPools pools,
             JdbcAdmissions admissions,
             DirtyPools dirtyPools,
-            FreshIds ids,
+            IdGenerator ids,
             FirstComeLimits limits) {
         this.lots = lots;
         this.watermarks = watermarks;

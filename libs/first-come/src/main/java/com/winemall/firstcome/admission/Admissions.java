@@ -4,7 +4,7 @@ import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.HashMap;

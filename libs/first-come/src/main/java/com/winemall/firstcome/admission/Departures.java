@@ -1,10 +1,10 @@
 package com.winemall.firstcome.admission;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.firstcome.pool.LeaveResult;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Takes former customers out of all queues and lotteries. Each of them has a row in `departure`
 /// until that is done, so a crash or an outage of Redis only delays it.
-public class Departures extends LeasedCalls<UUID> {
+public class Departures extends LeasedJob<UUID> {
 
     private static final int CALLS_MAX = 20;
     private static final Duration LEASE = Duration.ofSeconds(30);

@@ -7,8 +7,8 @@ import com.winemall.firstcome.pool.PoolStatistics.Second;
 import com.winemall.firstcome.pool.SecondCount;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.redis.PoolScripts;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.springframework.dao.DataAccessException;
 
 /// Counts what happens to arrivals, for each second. The scripts count in Redis; the counters are
 /// moved to PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
-public class Statistics implements KeepsRows {
+public class Statistics implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(Statistics.class);
     private static final Duration KEPT_IN_REDIS = Duration.ofSeconds(5);
@@ -81,9 +81,9 @@ public class Statistics implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
+    public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                OldRows.removedBy(
+                RetentionPolicy.removedBy(
                                 (_, before, max) -> pools.sumUpCounts(before, max), KEPT_BY_SECOND)
                         .rarely());
     }

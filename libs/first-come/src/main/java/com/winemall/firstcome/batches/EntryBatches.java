@@ -4,12 +4,12 @@ import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.firstcome.pool.Attempt;
 import com.winemall.firstcome.redis.Watermarks;
-import com.winemall.starter.idempotency.IdempotencyKey;
-import com.winemall.starter.outbox.Rush;
+import com.winemall.starter.messaging.outbox.RushDetector;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.IdempotencyKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +34,16 @@ public class EntryBatches {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
 
-    /// The [Rush] lasts this long after the last batch of a crowd, which is enough for the sagas of
-    /// the winners to end.
+    /// The [RushDetector] lasts this long after the last batch of a crowd, which is enough for the
+    /// sagas of the winners to end.
     private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
 
     private final Watermarks watermarks;
     private final JwtDecoder tokens;
     private final JsonMapper json;
-    private final Rush rush;
+    private final RushDetector rush;
 
-    EntryBatches(Watermarks watermarks, JwtDecoder tokens, JsonMapper json, Rush rush) {
+    EntryBatches(Watermarks watermarks, JwtDecoder tokens, JsonMapper json, RushDetector rush) {
         this.watermarks = watermarks;
         this.tokens = tokens;
         this.json = json;

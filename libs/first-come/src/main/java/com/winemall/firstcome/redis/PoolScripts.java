@@ -13,7 +13,7 @@ import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.firstcome.pool.SecondCount;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.redis.Redis;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +66,7 @@ public class PoolScripts {
 
     private final Duration takeoverDelay;
 
-    public PoolScripts(Redis redis, FreshIds ids, FirstComeLimits limits) {
+    public PoolScripts(Redis redis, IdGenerator ids, FirstComeLimits limits) {
         this.redis = redis;
         this.writer = ids.next().toString();
         this.takeoverDelay = limits.takeoverDelay();

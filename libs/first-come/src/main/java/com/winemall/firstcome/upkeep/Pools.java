@@ -12,7 +12,7 @@ import com.winemall.firstcome.postgres.JdbcAdmissions.Sums;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.PoolAudit.Side;
-import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.redis.PoolScripts;
-import com.winemall.starter.worker.Worker;
+import com.winemall.starter.Worker;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;

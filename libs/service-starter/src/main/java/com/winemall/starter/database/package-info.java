@@ -1,5 +1,5 @@
-/// What a service tells operators about its database servers: an open rewind, and clocks that
-/// differ.
+/// Everything about the service's PostgreSQL database: SQL and JPA, commits, migrations, `LISTEN`
+/// and `NOTIFY`, failovers, and the data loss that a failover can cause.
 @NullMarked
 package com.winemall.starter.database;
 

@@ -1,5 +1,6 @@
 package com.winemall.starter.messaging;
 
+import com.winemall.starter.Outage;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -7,7 +8,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.springframework.core.NestedExceptionUtils;
 
 /// The broker did not confirm every message. Some may have been written anyway.
-public class MessagesNotSent extends RuntimeException {
+public class MessagesNotSent extends RuntimeException implements Outage.Classified {
 
     private static final long serialVersionUID = 1;
 
@@ -15,9 +16,10 @@ public class MessagesNotSent extends RuntimeException {
         super("Kafka did not confirm all of " + count + " messages", cause);
     }
 
-    /// Whether the broker refused a message for good; otherwise it was an outage.
-    boolean isPermanent() {
-        return isPermanent(this);
+    /// Returns false if the broker refused a message for good.
+    @Override
+    public boolean isOutage() {
+        return !isPermanent(this);
     }
 
     /// A refused login or a missing permission is no fault of the message, so it is an outage.

@@ -2,6 +2,7 @@ package com.winemall.starter.messaging;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
+import com.winemall.starter.Outage;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -189,7 +190,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
         try {
             publisher.sendRecords(List.of(letter));
         } catch (MessagesNotSent e) {
-            if (!e.isPermanent()) {
+            if (e.isOutage()) {
                 throw e;
             }
             // The headers with the reason made the record larger than the broker allows.

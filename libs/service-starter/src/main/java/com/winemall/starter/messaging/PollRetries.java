@@ -1,5 +1,6 @@
 package com.winemall.starter.messaging;
 
+import com.winemall.starter.Outage;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;

@@ -1,6 +1,6 @@
 package com.winemall.starter.messaging;
 
-import com.winemall.starter.worker.Worker;
+import com.winemall.starter.Worker;
 import java.time.Duration;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;

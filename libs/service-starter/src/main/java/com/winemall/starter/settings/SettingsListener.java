@@ -22,11 +22,11 @@ class SettingsListener implements RecordListener {
     /// The owner writes its copy in the transaction of the change.
     private static final String OWNER = "order-service";
 
-    private final SettingsCopy copy;
+    private final SettingsReadModel copy;
     private final MessageCodec codec;
     private final boolean isOwner;
 
-    SettingsListener(SettingsCopy copy, MessageCodec codec, Environment environment) {
+    SettingsListener(SettingsReadModel copy, MessageCodec codec, Environment environment) {
         this.copy = copy;
         this.codec = codec;
         this.isOwner = OWNER.equals(environment.getProperty("spring.application.name"));

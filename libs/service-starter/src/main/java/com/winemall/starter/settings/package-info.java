@@ -1,4 +1,4 @@
-/// Each service's copy of the merchant's settings (ADR 61).
+/// Each service's read model of the merchant's settings (ADR 61).
 @NullMarked
 package com.winemall.starter.settings;
 

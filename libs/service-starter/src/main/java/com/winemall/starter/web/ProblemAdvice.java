@@ -1,7 +1,7 @@
 package com.winemall.starter.web;
 
-import com.winemall.starter.commit.GroupCommit;
-import com.winemall.starter.messaging.Outage;
+import com.winemall.starter.Outage;
+import com.winemall.starter.database.commit.GroupCommit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.ConstraintViolationException;
 import java.sql.SQLException;

@@ -10,7 +10,7 @@ import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.Providers;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
@@ -42,7 +42,7 @@ class SmtpEmailGateway implements EmailGateway {
     private final CurrentSettings shop;
     private final String domain;
     private final Duration timeout;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final JavaMailSenderImpl sender = new JavaMailSenderImpl();
 
     /// @throws InvalidSetting if a setting is missing or not safe
@@ -51,7 +51,7 @@ class SmtpEmailGateway implements EmailGateway {
             MailSettings mails,
             CurrentSettings shop,
             SslBundles bundles,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.from = new FromAddress(mails, shop);
         this.shop = shop;
         this.domain = from.address().substring(from.address().lastIndexOf('@') + 1);

@@ -1,17 +1,17 @@
 package com.winemall.orchestrator.saga.kafka;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.Received;
-import com.winemall.starter.timer.DueRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 /// The replies are stored, and sent to their topic again once their sagas exist. Replies that have
 /// waited too long are also sent again, and then become dead letters.
 @Component
-public class EarlyReplies implements DueRows {
+public class EarlyReplies implements PollingJob {
 
     private static final Duration AGE_MAX = Duration.ofMinutes(10);
 
@@ -86,7 +86,7 @@ public class EarlyReplies implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "early-replies";
     }
 

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga.persistence;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
@@ -19,7 +19,7 @@ import com.winemall.orchestrator.saga.SagaQueries.Minute;
 import com.winemall.orchestrator.saga.SagaQueries.Search;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.SagaTimes;
-import com.winemall.starter.web.Reused;
+import com.winemall.starter.web.CachedValue;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -96,8 +96,8 @@ class JdbcSagaQueries implements SagaQueries {
     private final JdbcClient jdbc;
     private final SagaJson json;
     private final SagaTimes times;
-    private final Reused<Long> total = new Reused<>();
-    private final Reused<List<Group>> open = new Reused<>();
+    private final CachedValue<Long> total = new CachedValue<>();
+    private final CachedValue<List<Group>> open = new CachedValue<>();
 
     JdbcSagaQueries(JdbcClient jdbc, SagaJson json, SagaTimes times) {
         this.jdbc = jdbc;

@@ -1,11 +1,11 @@
 package com.winemall.orchestrator.saga.persistence;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Repository;
 /// the years. One row of each stays in `archived_saga`, from which the saga is restored if a
 /// message about its order arrives (ADR 70).
 @Repository
-class SagaArchive implements KeepsRows {
+class SagaArchive implements RetentionPolicyProvider {
 
     /// The log entries of all sagas, archived or not. It is meant to be filtered by `order_id`.
     static final String LOG_ENTRIES =
@@ -42,8 +42,8 @@ class SagaArchive implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.removedBy(SagaArchive::archive, KEPT_FOR).rarely());
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(RetentionPolicy.removedBy(SagaArchive::archive, KEPT_FOR).rarely());
     }
 
     /// Commands, resends, stale replies and the names and notes of operators are not kept.

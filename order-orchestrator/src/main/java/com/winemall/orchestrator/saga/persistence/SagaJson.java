@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.saga.persistence;
 
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CommandId;

@@ -16,7 +16,7 @@ import com.winemall.orchestrator.OpenTransaction;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.messaging.PollConsumers;
 import com.winemall.test.Backends;
 import com.winemall.test.LockWaits;
@@ -148,8 +148,8 @@ class PollIT {
 
         consumers.stop();
         jdbc.sql("delete from handled_offsets").update();
-        rewind(EVENTS_GROUP, events);
-        rewind(REPLIES_GROUP, replies);
+        loss(EVENTS_GROUP, events);
+        loss(REPLIES_GROUP, replies);
         consumers.start();
         await().until(() ->
                 lag(EVENTS_GROUP, "order.events") == 0
@@ -248,7 +248,7 @@ class PollIT {
         }
     }
 
-    private static void rewind(String group, Map<TopicPartition, Long> to)
+    private static void loss(String group, Map<TopicPartition, Long> to)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         to.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));

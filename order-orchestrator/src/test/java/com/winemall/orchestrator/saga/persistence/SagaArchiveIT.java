@@ -25,7 +25,7 @@ import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.Sagas;
-import com.winemall.starter.timer.Housekeeping;
+import com.winemall.starter.jobs.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.audit;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.order.shop.ShippingStop;

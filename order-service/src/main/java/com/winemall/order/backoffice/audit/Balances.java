@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.audit;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.audit.AuditQueries;
 import com.winemall.audit.ComputedFacts;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.Buyers.Buyer;
 import com.winemall.order.shop.MemberDirectory;
-import com.winemall.starter.calls.api.DirectoryApi.Only;
+import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.reports;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.reports.SalesReport.CustomerSales;

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.stock;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.util.stream.Collectors.groupingBy;
 
 import com.winemall.contracts.OrderId;
@@ -9,7 +9,7 @@ import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.GoneUnits;
 import com.winemall.order.orders.core.Reduction;
-import com.winemall.starter.calls.api.DepartureLookupApi;
+import com.winemall.starter.clients.api.DepartureLookupApi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /// How far a client has read the changes.
 ///
-/// @param epoch see [com.winemall.starter.rewind.Rewinds#readEpoch]
+/// @param epoch see [com.winemall.starter.database.dataloss.DataLosses#readEpoch]
 /// @param number of the last change that the client has got
 record ChangeCursor(String epoch, long number) {
 

@@ -11,7 +11,7 @@ import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.reduction.RefundView;
 import com.winemall.order.orders.web.OrderView;
-import com.winemall.starter.rewind.Rewinds;
+import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -42,7 +42,7 @@ class ChangedOrderController {
     private final Payments payments;
     private final Refunds refunds;
     private final OrderTable<Reduction> reductions;
-    private final Rewinds rewinds;
+    private final DataLosses dataLosses;
 
     ChangedOrderController(
             ChangeNumbers numbers,
@@ -50,13 +50,13 @@ class ChangedOrderController {
             Payments payments,
             Refunds refunds,
             OrderTable<Reduction> reductions,
-            Rewinds rewinds) {
+            DataLosses dataLosses) {
         this.numbers = numbers;
         this.orders = orders;
         this.payments = payments;
         this.refunds = refunds;
         this.reductions = reductions;
-        this.rewinds = rewinds;
+        this.dataLosses = dataLosses;
     }
 
     /// @param cursor of the previous answer; absent or empty to begin with all orders
@@ -68,7 +68,7 @@ class ChangedOrderController {
             @RequestParam(defaultValue = "100") @Min(1) @Max(100) int size) {
         var from =
                 cursor == null || cursor.isEmpty()
-                        ? new ChangeCursor(rewinds.readEpoch(), 0)
+                        ? new ChangeCursor(dataLosses.readEpoch(), 0)
                         : ChangeCursor.parse(cursor)
                                 .orElseThrow(() ->
                                         ProblemException.invalid(
@@ -88,11 +88,11 @@ class ChangedOrderController {
     }
 
     private void requireValid(ChangeCursor cursor) {
-        if (rewinds.mayHaveUnnoticedLoss()) {
+        if (dataLosses.mayHaveUnnoticedLoss()) {
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE, "The database is being checked; try again");
         }
-        if (!cursor.epoch().equals(rewinds.readEpoch()) || cursor.number() > numbers.last()) {
+        if (!cursor.epoch().equals(dataLosses.readEpoch()) || cursor.number() > numbers.last()) {
             throw new ProblemException(
                     CURSOR_INVALIDATED,
                     "The database was restored or replaced; read all orders again, without a cursor");

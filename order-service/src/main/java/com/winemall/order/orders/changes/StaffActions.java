@@ -1,14 +1,14 @@
 package com.winemall.order.orders.changes;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.changes.StaffAction.Subject;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.starter.jdbc.SqlArrays;
+import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.web.Caller;
 import java.time.Clock;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.leaving;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.leaving;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
@@ -12,7 +12,7 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.settings.Retention;
-import com.winemall.starter.idempotency.Leftovers;
+import com.winemall.starter.database.PersonalDataEraser;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -70,7 +70,7 @@ class FormerCustomers {
     private final Departures departures;
     private final FormerContacts contacts;
     private final RaisedLimits limits;
-    private final Leftovers leftovers;
+    private final PersonalDataEraser eraser;
     private final Retention retention;
     private final Clock clock;
 
@@ -80,7 +80,7 @@ class FormerCustomers {
             Departures departures,
             FormerContacts contacts,
             RaisedLimits limits,
-            Leftovers leftovers,
+            PersonalDataEraser eraser,
             Retention retention,
             Clock clock) {
         this.jdbc = jdbc;
@@ -88,7 +88,7 @@ class FormerCustomers {
         this.departures = departures;
         this.contacts = contacts;
         this.limits = limits;
-        this.leftovers = leftovers;
+        this.eraser = eraser;
         this.retention = retention;
         this.clock = clock;
     }
@@ -102,7 +102,7 @@ class FormerCustomers {
         departures.add(customers);
         contacts.deleteSettled();
         limits.remove(left.stream().map(CustomerLeft::customerId).toList());
-        leftovers.erase(left.stream().map(CustomerLeft::customerId).toList());
+        eraser.erase(left.stream().map(CustomerLeft::customerId).toList());
     }
 
     private void add(List<CustomerLeft> left) {
@@ -147,7 +147,7 @@ class FormerCustomers {
     void deletePersonalData() {
         contacts.deleteSettled();
         // A request that was under way during the deletion has stored its answer after it.
-        leftovers.erase(
+        eraser.erase(
                 jdbc.sql(
                                 """
                                 select customer_id from former_customer

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.persistence;
 
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;

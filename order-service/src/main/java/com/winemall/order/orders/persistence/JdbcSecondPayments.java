@@ -1,6 +1,6 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.SecondPayments;

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
@@ -28,7 +28,7 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Pickup;
 import com.winemall.order.orders.core.Placement;
 import com.winemall.order.orders.core.Shipment;
-import com.winemall.starter.jdbc.SqlTable;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.order.orders.PackSizes;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
 import com.winemall.starter.messaging.BatchListener;
-import com.winemall.starter.notifications.NotificationListener;
-import com.winemall.starter.notifications.PostgresNotifications;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,7 @@ import org.springframework.stereotype.Component;
 /// Copies the pack sizes into the table `pack_size`, and keeps them in memory. Each instance reads
 /// them again when it is notified of a change, or may have missed a notification.
 @Component
-class PackSizeCopies extends BatchListener<ProductEvent>
-        implements PackSizes, NotificationListener {
+class PackSizeCopies extends BatchListener<ProductEvent> implements PackSizes, ChannelListener {
 
     private static final String CHANNEL = "pack_size_changed";
 

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.persistence;
 
-import com.winemall.audit.CopyRepair;
+import com.winemall.audit.Resync;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import org.springframework.context.annotation.Bean;
@@ -12,8 +12,8 @@ class PackSizeRepair {
 
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
-    CopyRepair correctPackSize(PackSizeCopies copies, TransactionOperations transaction) {
-        return new CopyRepair(
+    Resync correctPackSize(PackSizeCopies copies, TransactionOperations transaction) {
+        return new Resync(
                 "pack-size",
                 gap -> {
                     int bottles =

@@ -1,12 +1,12 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
-import static com.winemall.starter.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.core.PaymentExtension;
-import com.winemall.starter.jdbc.SqlTable;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import java.util.Set;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;

@@ -1,15 +1,15 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentStatus;
 import com.winemall.order.orders.core.PaymentToken;
-import com.winemall.starter.jdbc.SqlTable;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

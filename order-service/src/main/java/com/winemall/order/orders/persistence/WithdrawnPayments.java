@@ -1,11 +1,11 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.starter.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.WithdrawnPayment;
-import com.winemall.starter.jdbc.SqlTable;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;

@@ -1,13 +1,13 @@
 package com.winemall.order.orders.reduction;
 
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.starter.timer.DueRows;
+import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
 
 /// Repeats the event of each reduction until its stock is settled.
 @Component
-class ReductionTimer implements DueRows {
+class ReductionTimer implements PollingJob {
 
     private final Reductions reductions;
     private final OrderBatches batches;
@@ -20,7 +20,7 @@ class ReductionTimer implements DueRows {
     }
 
     @Override
-    public String timerName() {
+    public String jobName() {
         return "order-reductions";
     }
 

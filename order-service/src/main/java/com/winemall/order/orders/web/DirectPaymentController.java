@@ -15,7 +15,7 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PayOrder;
-import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersions;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
@@ -49,7 +49,7 @@ class DirectPaymentController {
     private final OrderLimits limits;
     private final LongHolds longHolds;
     private final TermsVersions termsVersions;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final PayerListener payers;
     private final CurrentSettings shop;
     private final Supplier<OrderSettings> settings;
@@ -63,7 +63,7 @@ class DirectPaymentController {
             OrderLimits limits,
             LongHolds longHolds,
             TermsVersions termsVersions,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             PayerListener payers,
             CurrentSettings shop,
             Supplier<OrderSettings> settings) {
@@ -75,7 +75,7 @@ class DirectPaymentController {
         this.limits = limits;
         this.longHolds = longHolds;
         this.termsVersions = termsVersions;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.payers = payers;
         this.shop = shop;
         this.settings = settings;
@@ -87,7 +87,7 @@ class DirectPaymentController {
     @Operation(summary = "Choose to pay at pick-up or by transfer")
     @PutMapping("/api/orders/{id}/way-to-pay")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody WayChoice body) {
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         var choice = choiceOf(body);
         Predicate<Order> mayChoose = it -> isOwn(it, caller) || caller.has(Role.SUPPORT);
         orders.find(new OrderId(id))

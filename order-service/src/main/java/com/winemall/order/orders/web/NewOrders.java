@@ -9,12 +9,12 @@ import com.winemall.order.orders.PlaceOrderHandler;
 import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
-import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersions;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.idempotency.Idempotency;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.Objects;
@@ -30,26 +30,26 @@ class NewOrders {
     private final TermsVersions termsVersions;
     private final PlaceOrderHandler placing;
     private final Idempotency idempotency;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final MessageTracing tracing;
     private final Supplier<OrderSettings> settings;
 
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     NewOrders(
             TermsVersions termsVersions,
             PlaceOrderHandler placing,
             Idempotency idempotency,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             MessageTracing tracing,
             Supplier<OrderSettings> settings,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.termsVersions = termsVersions;
         this.placing = placing;
         this.idempotency = idempotency;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.tracing = tracing;
         this.settings = settings;
 
@@ -91,9 +91,9 @@ class NewOrders {
             NewOrder body,
             Order order,
             ResponseEntity<OrderView> accepted) {
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         if (body.couponCode() != null) {
-            rewinds.requireCoupons();
+            dataLossGate.requireCoupons();
         }
         var key = idempotency.keyOf(caller, request);
         var answer =

@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.ReinstatementRules.Outcome;
-import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
@@ -49,7 +49,7 @@ class ReinstatementController {
     private final AnswerTimeouts timeouts;
     private final UnclaimedStock stock;
     private final Buyers buyers;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final CurrentSettings shop;
     private final Clock clock;
 
@@ -60,7 +60,7 @@ class ReinstatementController {
             AnswerTimeouts timeouts,
             UnclaimedStock stock,
             Buyers buyers,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             CurrentSettings shop,
             Clock clock) {
         this.orders = orders;
@@ -69,7 +69,7 @@ class ReinstatementController {
         this.timeouts = timeouts;
         this.stock = stock;
         this.buyers = buyers;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.shop = shop;
         this.clock = clock;
     }
@@ -105,9 +105,9 @@ class ReinstatementController {
     }
 
     private void requireOrdering(Order lapsed) {
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         if (lapsed.checkout().couponCode() != null) {
-            rewinds.requireCoupons();
+            dataLossGate.requireCoupons();
         }
         var customer = lapsed.customerId();
         if (!buyers.whoLeft(List.of(customer)).isEmpty()

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.audit.order.RestatedEvent;
-import com.winemall.audit.order.RestatedEventApi;
+import com.winemall.audit.order.RepublishedEvent;
+import com.winemall.audit.order.RepublishedEventApi;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class RestatedEventController implements RestatedEventApi {
+class RestatedEventController implements RepublishedEventApi {
 
     private final OrderBatches batches;
 
@@ -18,12 +18,12 @@ class RestatedEventController implements RestatedEventApi {
     }
 
     @Override
-    public List<RestatedEvent> events(UUID id) {
+    public List<RepublishedEvent> events(UUID id) {
         return batches
                 .change(new OrderId(id), order -> order.restatements().events())
                 .orElse(List.of())
                 .stream()
-                .map(it -> RestatedEvent.of(it.item(), it.at(), it.event()))
+                .map(it -> RepublishedEvent.of(it.item(), it.at(), it.event()))
                 .toList();
     }
 }

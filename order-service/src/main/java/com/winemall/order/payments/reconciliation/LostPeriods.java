@@ -1,10 +1,10 @@
 package com.winemall.order.payments.reconciliation;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.order.shop.ShippingStop;
-import com.winemall.starter.rewind.Rewind;
+import com.winemall.starter.database.dataloss.DataLoss;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,23 +39,23 @@ class LostPeriods {
     }
 
     /// Returns the rewinds that reach further back than the audit looks, and are not compared yet.
-    List<Rewind> uncompared() {
+    List<DataLoss> uncompared() {
         var auditedFrom = clock.instant().minus(settings.auditWindow());
         return shippingStop.ownUnaudited().stream()
                 .filter(it -> it.lostAfter().isBefore(auditedFrom) && !isCompared(it))
                 .toList();
     }
 
-    private boolean isCompared(Rewind rewind) {
+    private boolean isCompared(DataLoss loss) {
         return jdbc.sql(
                         "select exists (select from lost_period where noticed_at = :at and compared_until >= noticed_at)")
-                .param("at", utc(rewind.noticedAt()))
+                .param("at", utc(loss.noticedAt()))
                 .query(Boolean.class)
                 .single();
     }
 
     /// Returns the time from which the comparison goes on, or empty if another one has the lease.
-    Optional<Instant> claim(Rewind rewind) {
+    Optional<Instant> claim(DataLoss loss) {
         return jdbc.sql(
                         """
                         insert into lost_period (noticed_at, compared_until, leased_until)
@@ -64,15 +64,15 @@ class LostPeriods {
                         where lost_period.leased_until <= now()
                         returning compared_until
                         """)
-                .param("at", utc(rewind.noticedAt()))
-                .param("from", utc(rewind.lostAfter()))
+                .param("at", utc(loss.noticedAt()))
+                .param("from", utc(loss.lostAfter()))
                 .param("lease", LEASE.toString())
                 .query((row, _) -> instant(row, "compared_until"))
                 .optional();
     }
 
     /// Records a part whose differences are stored, and extends the lease.
-    void advance(Rewind rewind, Instant until) {
+    void advance(DataLoss loss, Instant until) {
         jdbc.sql(
                         """
                         update lost_period
@@ -80,7 +80,7 @@ class LostPeriods {
                             leased_until = now() + :lease::interval
                         where noticed_at = :at
                         """)
-                .param("at", utc(rewind.noticedAt()))
+                .param("at", utc(loss.noticedAt()))
                 .param("until", utc(until))
                 .param("lease", LEASE.toString())
                 .update();

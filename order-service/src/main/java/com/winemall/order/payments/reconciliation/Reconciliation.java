@@ -1,7 +1,7 @@
 package com.winemall.order.payments.reconciliation;
 
 import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
-import com.winemall.starter.rewind.Rewind;
+import com.winemall.starter.database.dataloss.DataLoss;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,8 +76,8 @@ public class Reconciliation {
     @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
     public void compareLostPeriods() {
         try {
-            for (var rewind : lostPeriods.uncompared()) {
-                lostPeriods.claim(rewind).ifPresent(from -> compare(rewind, from));
+            for (var loss : lostPeriods.uncompared()) {
+                lostPeriods.claim(loss).ifPresent(from -> compare(loss, from));
             }
         } catch (LedgerUnavailable e) {
             log.atWarn()
@@ -86,14 +86,14 @@ public class Reconciliation {
         }
     }
 
-    private void compare(Rewind rewind, Instant from) {
+    private void compare(DataLoss loss, Instant from) {
         var reached = from;
-        while (reached.isBefore(rewind.noticedAt())) {
+        while (reached.isBefore(loss.noticedAt())) {
             reached = ledger.compareSlice(reached);
-            lostPeriods.advance(rewind, reached);
+            lostPeriods.advance(loss, reached);
         }
         log.atInfo()
-                .addKeyValue("rewindId", rewind.id())
+                .addKeyValue("rewindId", loss.id())
                 .log("lost period compared with the provider");
     }
 }

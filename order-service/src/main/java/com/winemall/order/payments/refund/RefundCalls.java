@@ -14,7 +14,7 @@ import com.winemall.order.orders.core.RefundRules;
 import com.winemall.order.orders.core.RefundSteps;
 import com.winemall.order.payments.PaymentRefunds;
 import com.winemall.order.payments.dispute.DisputeHandler;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 
 /// Calls the provider for each refund that is due, until the refund is finished.
 @Component
-class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBatchListener {
+class RefundCalls extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchListener {
 
     private static final int CALLS_MAX = 16;
     private static final Logger log = LoggerFactory.getLogger(RefundCalls.class);

@@ -23,7 +23,7 @@ import com.winemall.order.orders.web.OfferedWays;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
-import com.winemall.order.shop.RewindGate;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -62,7 +62,7 @@ class PaymentController {
     private final Supplier<OrderSettings> settings;
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final CheckoutCommits checkouts;
     private final PayerListener payers;
 
@@ -73,7 +73,7 @@ class PaymentController {
             Supplier<OrderSettings> settings,
             PayOrderHandler paying,
             PaymentProvider provider,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             CheckoutCommits checkouts,
             PayerListener payers) {
         this.orders = orders;
@@ -82,7 +82,7 @@ class PaymentController {
         this.settings = settings;
         this.paying = paying;
         this.provider = provider;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.checkouts = checkouts;
         this.payers = payers;
     }
@@ -98,7 +98,7 @@ class PaymentController {
             @Valid @RequestBody(required = false) @Nullable Start body,
             HttpServletRequest request) {
         requireProvider(caller, id);
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         var terms = termsVersions.resolve(body == null ? null : body.termsVersion());
         var age = body == null ? null : body.confirmedAge();
         var wanted = resolve(body == null ? null : body.fulfilment());
@@ -151,7 +151,7 @@ class PaymentController {
     ResponseEntity<OrderView> pay(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
         requireProvider(caller, id);
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         var command =
                 new PayOrder(
                         new OrderId(id),

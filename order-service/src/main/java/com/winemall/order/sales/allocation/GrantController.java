@@ -8,16 +8,16 @@ import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.Holidays;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
-import com.winemall.order.shop.RewindGate;
-import com.winemall.starter.age.AgeCheck;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -56,7 +56,7 @@ class GrantController {
     private final Members members;
     private final Idempotency idempotency;
     private final Holidays holidays;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
 
     GrantController(
             KnownSales known,
@@ -66,7 +66,7 @@ class GrantController {
             Members members,
             Idempotency idempotency,
             Holidays holidays,
-            RewindGate rewinds) {
+            DataLossGate dataLossGate) {
         this.known = known;
         this.changes = changes;
         this.views = views;
@@ -74,7 +74,7 @@ class GrantController {
         this.members = members;
         this.idempotency = idempotency;
         this.holidays = holidays;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
     }
 
     /// Places an order for a customer, from the units that belong to no share and no order.
@@ -91,7 +91,7 @@ class GrantController {
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewGrant body) {
         holidays.requireOpen();
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         var member =
                 members
                         .withEmails(

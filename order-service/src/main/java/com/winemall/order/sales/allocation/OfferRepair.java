@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.audit.CopyRepair;
+import com.winemall.audit.Resync;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
@@ -14,8 +14,8 @@ class OfferRepair {
 
     /// Each missing item is `ALLOCATION_OFFERED` and the id of a customer.
     @Bean
-    CopyRepair sendOffersAgain(SaleChanges sales) {
-        return new CopyRepair(
+    Resync sendOffersAgain(SaleChanges sales) {
+        return new Resync(
                 "offers",
                 gap -> {
                     var customers =

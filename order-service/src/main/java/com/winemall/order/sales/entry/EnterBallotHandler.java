@@ -17,7 +17,7 @@ import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
-import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -13,7 +13,7 @@ import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public class EnterReleaseHandler {
     private final AdmissionService admissions;
     private final EntryResults results;
 
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     EnterReleaseHandler(
@@ -43,7 +43,7 @@ public class EnterReleaseHandler {
             PackSizes packSizes,
             AdmissionService admissions,
             EntryResults results,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.buyers = buyers;
         this.packSizes = packSizes;

@@ -1,15 +1,15 @@
 package com.winemall.order.sales.entry;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,15 +23,15 @@ import org.springframework.stereotype.Repository;
 
 /// The table `sale_entry`, and the customers who hold units of a release.
 @Repository
-public class EntryHistory implements KeepsRows {
+public class EntryHistory implements RetentionPolicyProvider {
 
     private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
 
     private final JdbcClient jdbc;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
-    EntryHistory(JdbcClient jdbc, FreshIds ids, Clock clock) {
+    EntryHistory(JdbcClient jdbc, IdGenerator ids, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.clock = clock;
@@ -148,9 +148,9 @@ public class EntryHistory implements KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
+    public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                OldRows.in(
+                RetentionPolicy.forTable(
                         "sale_entry",
                         "sale_id = any(array(select id from sale where ends_at < :before))",
                         KEPT_AFTER_THE_END));

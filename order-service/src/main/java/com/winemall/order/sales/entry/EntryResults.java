@@ -2,12 +2,12 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.Worker;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.MessagesNotSent;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.outbox.Rush;
-import com.winemall.starter.worker.Worker;
+import com.winemall.starter.messaging.outbox.RushDetector;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -41,13 +41,14 @@ class EntryResults extends Worker {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final MessagePublisher publisher;
-    private final FreshIds ids;
-    private final Rush rush;
+    private final IdGenerator ids;
+    private final RushDetector rush;
     private final BlockingQueue<EntryDecided> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final LongAdder overflowed = new LongAdder();
     private final Counter dropped;
 
-    EntryResults(MessagePublisher publisher, FreshIds ids, Rush rush, MeterRegistry meters) {
+    EntryResults(
+            MessagePublisher publisher, IdGenerator ids, RushDetector rush, MeterRegistry meters) {
         super("entry-results");
         this.publisher = publisher;
         this.ids = ids;
@@ -88,7 +89,7 @@ class EntryResults extends Worker {
         }
     }
 
-    /// The results wait for the end of a [Rush], as long as the queue has room for them.
+    /// The results wait for the end of a [RushDetector], as long as the queue has room for them.
     private void awaitEndOfRush() {
         while (isRunning() && rush.isOn() && queue.size() < QUEUE_MAX / 2) {
             LockSupport.parkNanos(LINGER.toNanos());

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.persistence;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
-import static com.winemall.starter.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
@@ -14,7 +14,7 @@ import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LogEntry;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.Share;
-import com.winemall.starter.jdbc.SqlTable;
+import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

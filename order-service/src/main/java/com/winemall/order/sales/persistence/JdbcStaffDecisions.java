@@ -1,6 +1,6 @@
 package com.winemall.order.sales.persistence;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;

@@ -5,7 +5,7 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.CardFound;
 import com.winemall.order.orders.core.PaymentSteps;
-import com.winemall.starter.timer.LeasedCalls;
+import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /// release, and holds all that match. An order is compared after its commit, so of two that are
 /// paid at the same moment, at least one finds the other.
 @Component
-class ReviewCalls extends LeasedCalls<Reviews.Due> {
+class ReviewCalls extends LeasedJob<Reviews.Due> {
 
     private static final Logger log = LoggerFactory.getLogger(ReviewCalls.class);
 

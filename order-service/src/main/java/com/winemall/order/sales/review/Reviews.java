@@ -1,8 +1,8 @@
 package com.winemall.order.sales.review;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
@@ -13,8 +13,8 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.SaleCache;
-import com.winemall.starter.timer.KeepsRows;
-import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ import org.springframework.stereotype.Repository;
 /// for [ReviewCalls]. An order that awaits a direct payment counts as paid here, because it can
 /// leave the shop seconds after its money.
 @Repository
-class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
+class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvider {
 
     /// Rows are kept for longer than the orders of a release take to leave the shop.
     private static final Duration KEPT_FOR = Duration.ofDays(90);
@@ -242,8 +242,8 @@ class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
     }
 
     @Override
-    public List<OldRows> oldRows() {
-        return List.of(OldRows.in("order_review", "created_at < :before", KEPT_FOR));
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(RetentionPolicy.forTable("order_review", "created_at < :before", KEPT_FOR));
     }
 
     record Due(OrderId orderId, boolean isCardKnown, long revision) {}

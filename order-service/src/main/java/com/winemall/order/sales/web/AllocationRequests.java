@@ -15,7 +15,7 @@ import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.entry.TakeSharesHandler;
 import com.winemall.order.sales.web.EntryView.EntryItem;
-import com.winemall.starter.age.AgeCheck;
+import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.StaffDecisions;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -60,9 +60,9 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
     private static final String DECISION = ConflictOfInterestInterceptor.class.getName();
 
     private final StaffDecisions decisions;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
-    ConflictOfInterestInterceptor(StaffDecisions decisions, FreshIds ids) {
+    ConflictOfInterestInterceptor(StaffDecisions decisions, IdGenerator ids) {
         this.decisions = decisions;
         this.ids = ids;
     }

@@ -1,10 +1,10 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -9,7 +9,7 @@ import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Standing;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.tokens.Grade;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public class EntryWarmUp {
     private final AdmissionService admissions;
     private final EntryAnswers answers;
     private final JsonMapper json;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
     private volatile boolean hasRun;
 
@@ -52,7 +52,7 @@ public class EntryWarmUp {
             AdmissionService admissions,
             EntryAnswers answers,
             JsonMapper json,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
         this.sales = sales;
         this.admissions = admissions;

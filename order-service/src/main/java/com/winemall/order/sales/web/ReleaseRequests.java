@@ -7,7 +7,7 @@ import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.order.sales.Wishes;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Wish;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
@@ -21,7 +21,7 @@ class ReleaseRequests implements CustomerRequests {
     private final EntryAnswers answers;
     private final KnownSales known;
     private final Wishes wishes;
-    private final FreshIds ids;
+    private final IdGenerator ids;
     private final Clock clock;
 
     ReleaseRequests(
@@ -29,7 +29,7 @@ class ReleaseRequests implements CustomerRequests {
             EntryAnswers answers,
             KnownSales known,
             Wishes wishes,
-            FreshIds ids,
+            IdGenerator ids,
             Clock clock) {
 
         this.admissions = admissions;

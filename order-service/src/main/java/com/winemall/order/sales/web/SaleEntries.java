@@ -12,10 +12,10 @@ import com.winemall.order.sales.entry.EnterReleaseHandler;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryController.NewEntry;
 import com.winemall.order.sales.web.EntryController.WantedItem;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.Holidays;
 import com.winemall.order.shop.OpeningGate;
-import com.winemall.order.shop.RewindGate;
-import com.winemall.starter.age.AgeCheck;
+import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
@@ -39,7 +39,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     private final EnterReleaseHandler entering;
     private final KnownSales known;
     private final Holidays holidays;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final OpeningGate opening;
     private final EntryAnswers answers;
     private final AgeCheck age;
@@ -52,7 +52,7 @@ class SaleEntries implements EntryApi<EnterSale> {
             EnterReleaseHandler entering,
             KnownSales known,
             Holidays holidays,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             OpeningGate opening,
             EntryAnswers answers,
             AgeCheck age,
@@ -63,7 +63,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         this.entering = entering;
         this.known = known;
         this.holidays = holidays;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.opening = opening;
         this.answers = answers;
         this.age = age;
@@ -113,7 +113,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         caller.requireConfirmedEmail();
         opening.requireOpenFor(caller);
         holidays.requireOpen();
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         var offer = known.offer(saleId);
         // A ballot checks this under its lock.
         if (caller.isStaff()

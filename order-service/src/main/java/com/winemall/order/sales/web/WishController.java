@@ -9,10 +9,10 @@ import com.winemall.order.sales.Wishes;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.Wish;
 import com.winemall.order.sales.web.CustomerRequests.OwnWish;
+import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.Holidays;
 import com.winemall.order.shop.OpeningGate;
-import com.winemall.order.shop.RewindGate;
-import com.winemall.starter.FreshIds;
+import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -53,9 +53,9 @@ class WishController {
     private final KnownSales known;
     private final RequestsByKind requests;
     private final Holidays holidays;
-    private final RewindGate rewinds;
+    private final DataLossGate dataLossGate;
     private final OpeningGate opening;
-    private final FreshIds ids;
+    private final IdGenerator ids;
 
     WishController(
             Wishes wishes,
@@ -64,16 +64,16 @@ class WishController {
             KnownSales known,
             RequestsByKind requests,
             Holidays holidays,
-            RewindGate rewinds,
+            DataLossGate dataLossGate,
             OpeningGate opening,
-            FreshIds ids) {
+            IdGenerator ids) {
         this.wishes = wishes;
         this.granting = granting;
         this.watchers = watchers;
         this.known = known;
         this.requests = requests;
         this.holidays = holidays;
-        this.rewinds = rewinds;
+        this.dataLossGate = dataLossGate;
         this.opening = opening;
         this.ids = ids;
     }
@@ -133,7 +133,7 @@ class WishController {
             @PathVariable UUID wishId,
             @Valid @RequestBody NewWish body) {
         holidays.requireOpen();
-        rewinds.requireSelling();
+        dataLossGate.requireSelling();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
             return switch (granting.handle(

@@ -9,7 +9,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.starter.rewind.Rewinds;
+import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.test.TestTokens;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -95,16 +95,16 @@ class ChangedOrdersIT {
     }
 
     @Test
-    void a_cursor_from_before_a_restore_is_refused(@Autowired Rewinds rewinds) {
+    void a_cursor_from_before_a_restore_is_refused(@Autowired DataLosses dataLosses) {
         try {
             jdbc.sql("select record_rewind()").query().singleRow();
-            awaitAsTimePasses().until(() -> rewinds.open().isPresent());
+            awaitAsTimePasses().until(() -> dataLosses.open().isPresent());
 
             program.get(CHANGES + cursor).assertProblem(410, "CURSOR_INVALIDATED");
             program.get(CHANGES + program.get(CHANGES).text("cursor")).expect(200);
         } finally {
             jdbc.sql("delete from database_rewind").update();
-            awaitAsTimePasses().until(() -> rewinds.open().isEmpty());
+            awaitAsTimePasses().until(() -> dataLosses.open().isEmpty());
         }
     }
 

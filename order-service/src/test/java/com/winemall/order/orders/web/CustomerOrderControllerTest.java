@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.sales.KnownMembers;
 import com.winemall.settings.AdultsOnly;
-import com.winemall.starter.age.AgeCheck;
+import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.AdultsOnly;
-import com.winemall.starter.age.AgeCheck;
+import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.AccountPeriod;

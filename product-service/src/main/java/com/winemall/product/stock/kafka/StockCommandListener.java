@@ -5,10 +5,10 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
-import com.winemall.starter.rewind.Rewinds;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -17,11 +17,11 @@ import org.springframework.stereotype.Component;
 class StockCommandListener implements PollListener<ProductCommand> {
 
     private final StockCommandHandler handler;
-    private final Rewinds rewinds;
+    private final DataLosses dataLosses;
 
-    StockCommandListener(StockCommandHandler handler, Rewinds rewinds) {
+    StockCommandListener(StockCommandHandler handler, DataLosses dataLosses) {
         this.handler = handler;
-        this.rewinds = rewinds;
+        this.dataLosses = dataLosses;
     }
 
     @Override
@@ -40,7 +40,7 @@ class StockCommandListener implements PollListener<ProductCommand> {
     @Override
     public List<Outgoing> onPoll(List<Received<ProductCommand>> poll) {
         return answer(
-                rewinds.checkInTransaction()
+                dataLosses.checkInTransaction()
                         ? poll.stream()
                                 .filter(it -> !(it.message() instanceof ReserveStock))
                                 .toList()

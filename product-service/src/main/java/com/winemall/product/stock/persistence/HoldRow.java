@@ -1,6 +1,6 @@
 package com.winemall.product.stock.persistence;
 
-import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;

@@ -1,6 +1,6 @@
 package com.winemall.product.stock.persistence;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;

@@ -1,8 +1,8 @@
 package com.winemall.product.stock.persistence;
 
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import static com.winemall.starter.jdbc.SqlArrays.longs;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;

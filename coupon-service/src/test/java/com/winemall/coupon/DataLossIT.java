@@ -1,0 +1,59 @@
+package com.winemall.coupon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
+import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.reply.CouponReply.CouponReturned;
+import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.test.TestTopic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@CouponServiceTest
+class DataLossIT {
+
+    private final Mall mall;
+    private final JdbcClient jdbc;
+    private final DataLosses dataLosses;
+
+    DataLossIT(Mall mall, JdbcClient jdbc, DataLosses dataLosses) {
+        this.mall = mall;
+        this.jdbc = jdbc;
+        this.dataLosses = dataLosses;
+    }
+
+    @AfterEach
+    void resolve() {
+        dataLosses.open().ifPresent(loss -> dataLosses.resolve(loss.id(), "a test", "it is over"));
+    }
+
+    @Test
+    void after_a_rewind_coupons_are_returned_but_neither_claimed_nor_redeemed() {
+        var campaign = mall.campaignOf(2);
+        var anna = mall.aCustomer();
+        var code = mall.couponOf(campaign, anna);
+        var order = mall.anOrder();
+
+        jdbc.sql("delete from database_mark").update();
+        await().until(() -> dataLosses.open().isPresent());
+
+        assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
+                .isEqualTo("503 SELLING_STOPPED");
+        try (var commands = TestTopic.open(Topics.COUPON_COMMANDS);
+                var replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES)) {
+            commands.send(
+                    new RedeemCoupon(new CommandId(order + "/redeem"), order, anna, code, 10_000));
+            commands.send(new ReturnCoupon(new CommandId(order + "/return"), order, code));
+            replies.await(
+                    reply -> reply instanceof CouponReturned && reply.orderId().equals(order));
+            assertThat(replies.messages())
+                    .filteredOn(reply -> reply.orderId().equals(order))
+                    .hasSize(1);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/// Refuses callers without a proof of age, where the merchant demands one.
-@NullMarked
-package com.winemall.starter.age;
-
-import org.jspecify.annotations.NullMarked;

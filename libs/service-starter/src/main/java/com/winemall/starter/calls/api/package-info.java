@@ -1,5 +1,0 @@
-/// The calls that one service offers to another, with their requests and answers.
-@NullMarked
-package com.winemall.starter.calls.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package com.winemall.starter.clients.api;
+
+import com.winemall.starter.clients.ReadTimeout;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// order-service tells which units had left the shop at the time of a count, because its messages
+/// about them may still be under way (ADR 88).
+@ReadTimeout(seconds = 4)
+public interface DepartureLookupApi {
+
+    /// Returns the orders and sales that have moved units of these wines lately, and none after
+    /// that time.
+    @PostExchange("/lookups/departures")
+    List<Departure> departures(@RequestBody DepartureLookup body);
+
+    record DepartureLookup(Set<UUID> productIds, Instant at) {}
+
+    /// @param id of an order, or of a sale
+    /// @param units all that it has handed over or written off, less those that were restocked
+    /// @param handedOver whether the order was sent or collected; false for a sale
+    record Departure(UUID id, UUID productId, int units, boolean handedOver) {}
+}

@@ -1,0 +1,27 @@
+package com.winemall.starter.clients.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.starter.clients.ReadTimeout;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// user-service tells staff who the members with some ids or addresses are.
+@ReadTimeout(seconds = 4)
+public interface MemberLookupApi {
+
+    /// This is a POST, because lists of customers are too long for a query string. Unknown
+    /// customers are left out.
+    @PostExchange("/api/users/lookups")
+    List<Profile> lookUp(@Valid @RequestBody Lookup body);
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Lookup(
+            @Nullable @Size(max = 1_000) List<@NotNull String> emails,
+            @Nullable @Size(max = 1_000) List<@NotNull UUID> ids) {}
+}

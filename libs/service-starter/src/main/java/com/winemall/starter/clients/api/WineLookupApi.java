@@ -1,0 +1,15 @@
+package com.winemall.starter.clients.api;
+
+import com.winemall.starter.clients.ReadTimeout;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.service.annotation.GetExchange;
+
+/// product-service tells what reminders and announcements say about a wine.
+@ReadTimeout(seconds = 2)
+public interface WineLookupApi {
+
+    /// Answers 404 if there is no such wine.
+    @GetExchange("/lookups/wines/{id}")
+    WineLookup one(@PathVariable UUID id);
+}

@@ -1,5 +1,0 @@
-/// Group commit, and work that follows a commit.
-@NullMarked
-package com.winemall.starter.commit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,21 @@
+package com.winemall.starter.database.commit;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// Runs code after the current transaction has committed, and never if it rolls back.
+public final class AfterCommit {
+
+    private AfterCommit() {}
+
+    /// @throws IllegalStateException without a transaction
+    public static void run(Runnable what) {
+        TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        what.run();
+                    }
+                });
+    }
+}

@@ -1,0 +1,179 @@
+package com.winemall.starter.database.commit;
+
+import com.winemall.starter.Outage;
+import com.winemall.starter.Worker;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.context.Context;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Commits the items of concurrent callers in one transaction (group commit). Items that arrive
+/// during one commit form the next.
+///
+/// @param <T> an item
+/// @param <R> the result for one item, returned after the commit
+public final class GroupCommit<T, R> extends Worker {
+
+    private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
+    private static final long POLL_MILLIS = 200;
+
+    /// So many waiting items end a pause. Larger batches would save little more, and the gateway
+    /// sends only 32 ordinary requests at a time, so no further ones might come.
+    private static final int ENOUGH_ITEMS = 24;
+
+    private final String name;
+    private final TransactionOperations transaction;
+    private final Function<List<T>, List<R>> work;
+    private final int batchMax;
+    private final Linger linger;
+    private final BlockingQueue<Waiting<T, R>> queue;
+
+    /// @param name of the thread that commits
+    /// @param work runs in one transaction for a whole batch; returns one result for each item, in
+    ///   the same order
+    /// @param batchMax most items in one transaction
+    /// @param linger how long a commit waits for more items
+    /// @param queueMax most callers that may wait
+    public GroupCommit(
+            String name,
+            TransactionOperations transaction,
+            Function<List<T>, List<R>> work,
+            int batchMax,
+            Linger linger,
+            int queueMax) {
+        super(name);
+        this.name = name;
+        this.transaction = transaction;
+        this.work = work;
+        this.batchMax = batchMax;
+        this.linger = linger;
+        this.queue = new ArrayBlockingQueue<>(queueMax);
+    }
+
+    /// Waits until the item is committed.
+    ///
+    /// @throws Overloaded if too many callers are waiting; nothing was committed
+    /// @throws RuntimeException thrown by the work for this item; nothing was committed
+    public R commit(T item) {
+        var waiting = new Waiting<T, R>(item, new CompletableFuture<>(), Context.current());
+        if (!isRunning() || !queue.offer(waiting)) {
+            throw new Overloaded(name);
+        }
+        // The thread may have ended between the two conditions above.
+        if (!isRunning() && queue.remove(waiting)) {
+            throw new Overloaded(name);
+        }
+        try {
+            return waiting.result().join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            if (e.getCause() instanceof Error failure) {
+                throw failure;
+            }
+            throw e;
+        }
+    }
+
+    /// Starts before the web server and stops after it.
+    @Override
+    public int getPhase() {
+        return 1;
+    }
+
+    @Override
+    protected void work() throws InterruptedException {
+        List<Waiting<T, R>> batch = new ArrayList<>();
+        long pauseEndNanos = System.nanoTime();
+        while (isRunning() || !queue.isEmpty()) {
+            try {
+                var first = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (first == null) {
+                    continue;
+                }
+                batch.add(first);
+                awaitMoreItems(pauseEndNanos);
+                queue.drainTo(batch, batchMax - 1);
+                long beganNanos = System.nanoTime();
+                commitTogether(batch);
+                var took = Duration.ofNanos(System.nanoTime() - beganNanos);
+                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), took).toNanos();
+            } finally {
+                batch.clear();
+            }
+        }
+    }
+
+    /// Unless the batch is full, waits for the shortest linger, and then until the pause has ended.
+    private void awaitMoreItems(long pauseEndNanos) {
+        while (queue.size() < batchMax - 1) {
+            LockSupport.parkNanos(linger.min().toNanos());
+            if (System.nanoTime() - pauseEndNanos >= 0 || queue.size() >= ENOUGH_ITEMS) {
+                return;
+            }
+        }
+    }
+
+    /// If a batch fails, each item is tried alone, so that an item with an error fails only its own
+    /// caller. During an outage all fail at once: one by one they would each wait for the timeout.
+    private void commitTogether(List<Waiting<T, R>> batch) {
+        try {
+            complete(batch);
+        } catch (RuntimeException | Error e) {
+            if (batch.size() == 1 || Outage.isCauseOf(e)) {
+                batch.forEach(waiting -> waiting.result().completeExceptionally(e));
+                return;
+            }
+            log.atWarn()
+                    .addKeyValue("items", batch.size())
+                    .setCause(e)
+                    .log("group commit failed; committing its items one by one");
+            batch.forEach(waiting -> commitTogether(List.of(waiting)));
+        }
+    }
+
+    private void complete(List<Waiting<T, R>> batch) {
+        List<T> items = batch.stream().map(Waiting::item).toList();
+        List<R> results;
+        try (var _ = traceOf(batch).makeCurrent()) {
+            results = transaction.execute(_ -> work.apply(items));
+        }
+        for (int i = 0; i < batch.size(); i++) {
+            batch.get(i).result().complete(results.get(i));
+        }
+    }
+
+    /// The database statements appear in the first sampled trace.
+    private static <T, R> Context traceOf(List<Waiting<T, R>> batch) {
+        for (var waiting : batch) {
+            if (Span.fromContext(waiting.trace()).getSpanContext().isSampled()) {
+                return waiting.trace();
+            }
+        }
+        return Context.root();
+    }
+
+    private record Waiting<T, R>(T item, CompletableFuture<R> result, Context trace) {}
+
+    /// Too many callers are waiting.
+    public static class Overloaded extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Overloaded(String name) {
+            super("too many callers wait for " + name);
+        }
+    }
+}

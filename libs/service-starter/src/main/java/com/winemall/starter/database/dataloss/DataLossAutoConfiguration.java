@@ -1,0 +1,9 @@
+package com.winemall.starter.database.dataloss;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Import;
+
+/// Provides [DataLosses].
+@AutoConfiguration
+@Import({PublishedHeartbeats.class, DataLossDetector.class, DataLosses.class, DataLossTables.class})
+public class DataLossAutoConfiguration {}

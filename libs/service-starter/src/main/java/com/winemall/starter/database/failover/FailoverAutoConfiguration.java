@@ -1,0 +1,32 @@
+package com.winemall.starter.database.failover;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+
+/// Lets the pool follow a failover of PostgreSQL.
+@AutoConfiguration
+public class FailoverAutoConfiguration {
+
+    @Bean
+    static BeanPostProcessor serverConnections() {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessBeforeInitialization(Object bean, String name) {
+                if (bean instanceof HikariDataSource pool) {
+                    pool.setDataSource(new ServerConnections(pool));
+                }
+                return bean;
+            }
+        };
+    }
+
+    @Bean
+    FailoverWatcher failoverWatcher(DataSource database) throws SQLException {
+        return new FailoverWatcher(
+                (ServerConnections) database.unwrap(HikariDataSource.class).getDataSource());
+    }
+}

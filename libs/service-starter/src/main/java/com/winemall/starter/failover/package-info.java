@@ -1,5 +1,0 @@
-/// Ends the connections to a PostgreSQL server that another one has replaced.
-@NullMarked
-package com.winemall.starter.failover;
-
-import org.jspecify.annotations.NullMarked;

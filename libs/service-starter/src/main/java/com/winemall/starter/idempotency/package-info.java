@@ -1,5 +1,0 @@
-/// Idempotency keys: a request that is sent twice creates once and gets the same answer twice.
-@NullMarked
-package com.winemall.starter.idempotency;
-
-import org.jspecify.annotations.NullMarked;

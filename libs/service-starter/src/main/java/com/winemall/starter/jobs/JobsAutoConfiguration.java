@@ -1,0 +1,9 @@
+package com.winemall.starter.jobs;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Import;
+
+/// Runs a service's [PollingJob], and removes its [RetentionPolicy].
+@AutoConfiguration
+@Import({PollingJobScheduler.class, Housekeeping.class})
+public class JobsAutoConfiguration {}

@@ -1,0 +1,18 @@
+package com.winemall.starter.messaging.deadletter;
+
+import com.winemall.starter.messaging.outbox.OutboxAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Import;
+
+/// Provides the dead letters of the service to operators.
+@AutoConfiguration(after = OutboxAutoConfiguration.class)
+@Import({
+    DeadLetterCollector.class,
+    DeadLetterController.class,
+    DeadLetterGauges.class,
+    DeadLetterHandler.class,
+    DeadLetterTable.class,
+    DeadLetterWriter.class,
+    WaitingLettersEndpoint.class
+})
+public class DeadLetterAutoConfiguration {}

@@ -1,0 +1,55 @@
+package com.winemall.starter.messaging.deadletter;
+
+import com.winemall.starter.messaging.PollListener;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.MultiGauge.Row;
+import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/// Number of waiting dead letters of each consumer. Reports 0, too, so that an alert can resolve.
+class DeadLetterGauges {
+
+    private final DeadLetterTable table;
+    private final List<Tags> consumers;
+    private final MultiGauge gauges;
+
+    DeadLetterGauges(
+            DeadLetterTable table,
+            ObjectProvider<PollListener<?>> listeners,
+            MeterRegistry meters) {
+        this.table = table;
+        this.consumers =
+                listeners
+                        .orderedStream()
+                        .map(listener -> tags(listener.topic().name(), listener.name()))
+                        .toList();
+        this.gauges =
+                MultiGauge.builder("winemall.dead.letters")
+                        .description("dead letters that wait for an operator")
+                        .register(meters);
+    }
+
+    @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
+    void count() {
+        Map<Tags, Long> waiting = new HashMap<>();
+        consumers.forEach(consumer -> waiting.put(consumer, 0L));
+        table.waiting()
+                .forEach(found ->
+                        waiting.put(tags(found.topic(), found.consumer()), found.waiting()));
+        List<Row<?>> rows =
+                waiting.entrySet().stream()
+                        .<Row<?>>map(entry -> Row.of(entry.getKey(), entry.getValue()))
+                        .toList();
+        gauges.register(rows, true);
+    }
+
+    private static Tags tags(String topic, String consumer) {
+        return Tags.of("topic", topic, "consumer", consumer);
+    }
+}

@@ -1,0 +1,19 @@
+package com.winemall.starter.messaging.deadletter;
+
+import com.winemall.starter.clients.ReadTimeout;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.web.service.annotation.GetExchange;
+
+/// Each service tells how many dead letters are waiting, for the digest.
+@ReadTimeout(seconds = 2)
+public interface WaitingLettersApi {
+
+    @GetExchange("/actuator/deadletters")
+    Answer waiting();
+
+    record Answer(List<Waiting> waiting) {}
+
+    /// The waiting letters of one consumer.
+    record Waiting(String topic, String consumer, long waiting, Instant oldestAt) {}
+}

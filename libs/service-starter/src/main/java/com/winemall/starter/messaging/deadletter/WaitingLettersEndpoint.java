@@ -1,0 +1,24 @@
+package com.winemall.starter.messaging.deadletter;
+
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+
+/// Reports the number of waiting dead letters of each consumer, for the digest. The caller needs a
+/// service key.
+@Endpoint(id = "deadletters")
+@ConditionalOnAvailableEndpoint(endpoint = WaitingLettersEndpoint.class)
+class WaitingLettersEndpoint implements WaitingLettersApi {
+
+    private final DeadLetterTable table;
+
+    WaitingLettersEndpoint(DeadLetterTable table) {
+        this.table = table;
+    }
+
+    @Override
+    @ReadOperation
+    public Answer waiting() {
+        return new Answer(table.waiting());
+    }
+}

@@ -1,0 +1,65 @@
+package com.winemall.starter.messaging.outbox;
+
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.messaging.Outgoing;
+import java.util.List;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Stores messages together with the change that causes them (transactional outbox). Use it for
+/// every message except the answers of a Kafka listener, which the listener produces again when its
+/// poll is redelivered.
+public class Outbox {
+
+    private final OutboxTable table;
+    private final OutboxSender sender;
+    private final RushDetector rush;
+
+    Outbox(OutboxTable table, OutboxSender sender, RushDetector rush) {
+        this.table = table;
+        this.sender = sender;
+        this.rush = rush;
+    }
+
+    /// Adds messages to the caller's transaction. They are sent right after its commit, and never
+    /// if it rolls back.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(List<Outgoing> messages) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        var rows = table.insert(messages);
+        AfterCommit.run(() -> sender.offer(rows));
+    }
+
+    /// Adds one message; see [#add(List)].
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(Outgoing message) {
+        add(List.of(message));
+    }
+
+    /// Like [#add(List)], for messages that no saga waits for. They wait up to 200 ms for other
+    /// messages, and then share a request to Kafka and a poll of each consumer with those. Their
+    /// order among other messages may change.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void addUnhurried(List<Outgoing> messages) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        var rows = table.insert(messages);
+        AfterCommit.run(() -> sender.offerUnhurried(rows));
+    }
+
+    /// Like [#add(List)], but during a [RushDetector] the messages stay in the table until it is
+    /// over, for [RushDetector#DELAY_MAX] at most. Later messages about the same things may
+    /// overtake them.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void addAfterRush(List<Outgoing> messages) {
+        if (rush.isOn() && !messages.isEmpty()) {
+            var rowIds = table.insertHeld(messages, RushDetector.DELAY_MAX);
+            AfterCommit.run(() -> sender.hold(rowIds));
+        } else {
+            add(messages);
+        }
+    }
+}

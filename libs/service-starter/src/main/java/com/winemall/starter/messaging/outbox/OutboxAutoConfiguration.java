@@ -1,0 +1,23 @@
+package com.winemall.starter.messaging.outbox;
+
+import com.winemall.starter.messaging.MessagingAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+
+/// Provides the [Outbox].
+@AutoConfiguration(after = MessagingAutoConfiguration.class)
+@Import({
+    Outbox.class,
+    OutboxSender.class,
+    OutboxSweeper.class,
+    OutboxTable.class,
+    RushDetector.class
+})
+public class OutboxAutoConfiguration {
+
+    @Bean
+    OutboxLimits outboxLimits() {
+        return OutboxLimits.DEFAULT;
+    }
+}

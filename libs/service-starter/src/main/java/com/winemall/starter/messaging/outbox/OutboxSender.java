@@ -1,0 +1,166 @@
+package com.winemall.starter.messaging.outbox;
+
+import com.winemall.starter.Worker;
+import com.winemall.starter.messaging.MessagePublisher;
+import com.winemall.starter.messaging.MessagesNotSent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends committed rows in batches: rows that are committed while one batch is being sent form the
+/// next. Rows that were sent are deleted a little later, many at a time; until then their lease
+/// keeps other instances from sending them again.
+final class OutboxSender extends Worker {
+
+    private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
+    private static final long POLL_MILLIS = 200;
+
+    /// Sent rows are deleted after this delay. It must be far shorter than the lease, because a row
+    /// whose lease has expired is sent again.
+    private static final Duration DELETION_DELAY = Duration.ofMillis(200);
+
+    private final OutboxTable table;
+    private final MessagePublisher publisher;
+    private final OutboxLimits limits;
+    private final RushDetector rush;
+    private final BlockingQueue<OutboxRow> committed;
+    private final BlockingQueue<OutboxRow> unhurried;
+    private final BlockingQueue<Long> held;
+
+    /// Used by the sender's thread only.
+    private final List<OutboxRow> sentRows = new ArrayList<>();
+
+    private long lastDeletion = System.nanoTime();
+
+    OutboxSender(
+            OutboxTable table, MessagePublisher publisher, OutboxLimits limits, RushDetector rush) {
+        super("outbox");
+        this.table = table;
+        this.publisher = publisher;
+        this.limits = limits;
+        this.rush = rush;
+        this.committed = new ArrayBlockingQueue<>(limits.queueMax());
+        this.unhurried = new ArrayBlockingQueue<>(limits.queueMax());
+        this.held = new ArrayBlockingQueue<>(limits.queueMax());
+    }
+
+    /// Takes rows whose transaction is committed. If the queue is full, a row stays in the table
+    /// until its lease expires and [#sweep()] sends it.
+    void offer(List<OutboxRow> rows) {
+        rows.forEach(committed::offer);
+    }
+
+    /// Like [#offer], but the rows do not wake the sender. They go with its next batch, or when it
+    /// has waited [#POLL_MILLIS] for one.
+    void offerUnhurried(List<OutboxRow> rows) {
+        rows.forEach(unhurried::offer);
+    }
+
+    /// Takes committed rows that wait for the end of a [RushDetector]. If the queue is full, a row
+    /// waits until its lease expires.
+    void hold(List<Long> rowIds) {
+        rowIds.forEach(held::offer);
+    }
+
+    /// Sends rows whose lease has expired, after a crash, an outage or a [RushDetector].
+    ///
+    /// @return how many rows were sent
+    int sweep() {
+        if (!rush.isOn() && !held.isEmpty()) {
+            List<Long> ids = new ArrayList<>();
+            held.drainTo(ids);
+            table.release(ids);
+        }
+        var rows = table.leaseAbandoned(limits.batchMax());
+        if (!rows.isEmpty()) {
+            log.atInfo()
+                    .addKeyValue("rows", rows.size())
+                    .log("sending messages that waited in the outbox");
+            send(rows, table::delete);
+        }
+        return rows.size();
+    }
+
+    /// Starts before the consumers and the web server, and stops after them.
+    @Override
+    public int getPhase() {
+        return 0;
+    }
+
+    @Override
+    protected void work() throws InterruptedException {
+        List<OutboxRow> batch = new ArrayList<>();
+        while (isRunning() || !committed.isEmpty() || !unhurried.isEmpty() || !sentRows.isEmpty()) {
+            try {
+                var first = committed.poll(isRunning() ? POLL_MILLIS : 0, TimeUnit.MILLISECONDS);
+                unhurried.drainTo(batch, limits.batchMax() - (first == null ? 0 : 1));
+                if (first != null) {
+                    batch.add(first);
+                    committed.drainTo(batch, limits.batchMax() - batch.size());
+                }
+                if (!batch.isEmpty()) {
+                    send(batch, sentRows::addAll);
+                }
+                if (isTimeToDelete()) {
+                    deleteSent();
+                }
+            } catch (RuntimeException e) {
+                // The rows are still in the table, and a later sweep sends them.
+                log.atWarn()
+                        .addKeyValue("rows", batch.size())
+                        .setCause(e)
+                        .log("messages not sent; will be retried");
+                if (!isRunning()) {
+                    return;
+                }
+            } finally {
+                batch.clear();
+            }
+        }
+    }
+
+    private boolean isTimeToDelete() {
+        return sentRows.size() >= limits.batchMax()
+                || !isRunning()
+                || System.nanoTime() - lastDeletion > DELETION_DELAY.toNanos();
+    }
+
+    private void deleteSent() {
+        if (!sentRows.isEmpty()) {
+            table.delete(sentRows);
+            sentRows.clear();
+        }
+        lastDeletion = System.nanoTime();
+    }
+
+    /// A row that cannot be sent does not delay the other rows, and does not cause them to be sent
+    /// again.
+    private void send(List<OutboxRow> rows, Consumer<List<OutboxRow>> whenSent) {
+        var failures = publisher.sendEach(rows.stream().map(OutboxRow::message).toList());
+        List<OutboxRow> sent = new ArrayList<>(rows.size());
+        Map<OutboxRow, Throwable> unsent = new LinkedHashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            var failure = failures.get(i);
+            if (failure.isEmpty()) {
+                sent.add(rows.get(i));
+            } else {
+                unsent.put(rows.get(i), failure.get());
+            }
+        }
+        if (!sent.isEmpty()) {
+            whenSent.accept(sent);
+        }
+        if (!unsent.isEmpty()) {
+            table.setErrors(unsent);
+            throw new MessagesNotSent(unsent.size(), unsent.values().iterator().next());
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package com.winemall.starter.monitoring;
+
+import jakarta.validation.Valid;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.PostExchange;
+
+/// Each service's part of `/api/databases`.
+
+public interface DatabaseApi {
+
+    @GetExchange("/database")
+    DatabaseState state();
+
+    /// Answers 404 if the service has no such rewind.
+    @PostExchange("/database/rewinds/{id}/resolution")
+    DatabaseState resolve(@PathVariable UUID id, @Valid @RequestBody DataLossResolution body);
+}

@@ -1,0 +1,37 @@
+package com.winemall.starter.monitoring;
+
+import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.UUID;
+import org.springframework.core.env.Environment;
+import org.springframework.web.bind.annotation.RestController;
+
+/// This service's part of `/api/databases`, on its own port: the gateway has no route to it.
+@RestController
+class DatabaseController implements DatabaseApi {
+
+    private final DataLosses dataLosses;
+    private final ClockOffsets clocks;
+    private final String service;
+
+    DatabaseController(DataLosses dataLosses, ClockOffsets clocks, Environment environment) {
+        this.dataLosses = dataLosses;
+        this.clocks = clocks;
+        this.service = environment.getRequiredProperty("spring.application.name");
+    }
+
+    @Override
+    public DatabaseState state() {
+        return new DatabaseState(service, dataLosses.open().orElse(null), clocks.differing());
+    }
+
+    @Override
+    public DatabaseState resolve(UUID id, DataLossResolution body) {
+        if (!dataLosses.resolve(id, Caller.current().nameAndId(), body.reason())) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, "There is no rewind " + id);
+        }
+        return state();
+    }
+}

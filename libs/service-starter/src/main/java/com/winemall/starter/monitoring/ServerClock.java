@@ -1,0 +1,11 @@
+package com.winemall.starter.monitoring;
+
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/// The clock of a server whose time the service relies on. [ClockOffsets] compares each bean of
+/// this type with the service's own clock.
+///
+/// @param server its name in metrics and in the console
+/// @param now asks the server, and throws Spring's `DataAccessException` if it does not answer
+public record ServerClock(String server, Supplier<Instant> now) {}

@@ -1,5 +1,0 @@
-/// Checks the pictures that the merchant uploads, and removes their metadata.
-@NullMarked
-package com.winemall.starter.pictures;
-
-import org.jspecify.annotations.NullMarked;

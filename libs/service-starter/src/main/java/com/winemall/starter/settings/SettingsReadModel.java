@@ -1,0 +1,124 @@
+package com.winemall.starter.settings;
+
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.SavedSettings;
+import com.winemall.settings.ShopSettings;
+import com.winemall.starter.LoadedAtStart;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Keeps the last published settings in the service's database and in memory, so the service needs
+/// neither their owner nor Kafka to work or to start. Only one instance receives a change, and all
+/// instances therefore look for a newer row every second.
+public class SettingsReadModel extends LoadedAtStart implements CurrentSettings {
+
+    private static final Logger log = LoggerFactory.getLogger(SettingsReadModel.class);
+
+    private final JdbcClient jdbc;
+    private final ShopSettings initial;
+    private final AtomicReference<Known> known;
+    private final AtomicBoolean isFailing = new AtomicBoolean();
+
+    SettingsReadModel(JdbcClient jdbc, Environment environment) {
+        this.jdbc = jdbc;
+        this.initial = InitialSettings.of(environment);
+        this.known = new AtomicReference<>(new Known(initial, null));
+    }
+
+    @Override
+    public ShopSettings get() {
+        return known.get().settings();
+    }
+
+    /// Returns the settings that a published document puts in force.
+    ///
+    /// @param document the JSON of [SavedSettings]
+    public ShopSettings read(String document) {
+        return JsonMapper.shared().readValue(document, SavedSettings.class).over(initial);
+    }
+
+    /// Returns the stored document, which may be newer than the settings in force. It is empty
+    /// until the first change.
+    public Optional<String> stored() {
+        return jdbc.sql("select document from shop_settings").query(String.class).optional();
+    }
+
+    /// Stores a document in the caller's transaction, unless a newer one is stored. It takes effect
+    /// with the next [#refresh].
+    ///
+    /// @param document the JSON of [SavedSettings]
+    /// @throws tools.jackson.core.JacksonException if it is not
+    public void store(String document) {
+        jdbc.sql(
+                        """
+                        insert into shop_settings (version, document) values (:version, :document)
+                        on conflict (id) do update
+                        set version = excluded.version, document = excluded.document
+                        where shop_settings.version < excluded.version
+                        """)
+                .param("version", read(document).version())
+                .param("document", document)
+                .update();
+    }
+
+    /// Puts the stored document in force if it is newer. Call it outside a transaction.
+    public void refresh() {
+        jdbc.sql("select document from shop_settings where version > :version")
+                .param("version", get().version())
+                .query(String.class)
+                .optional()
+                .ifPresent(this::apply);
+    }
+
+    private void apply(String document) {
+        var next = new Known(read(document), document);
+        known.updateAndGet(it -> it.settings().version() < next.settings().version() ? next : it);
+        log.atInfo().addKeyValue("version", next.settings().version()).log("shop settings applied");
+    }
+
+    /// Returns the document in force if it is newer than this version.
+    Optional<String> documentAfter(long version) {
+        var now = known.get();
+        return Optional.ofNullable(now.document()).filter(_ -> now.settings().version() > version);
+    }
+
+    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
+    void refreshOnTimer() {
+        try {
+            refresh();
+            isFailing.set(false);
+        } catch (DataAccessException e) {
+            if (!isFailing.getAndSet(true)) {
+                log.atWarn()
+                        .setCause(e)
+                        .log("shop settings not read; the last version stays in force");
+            }
+        }
+    }
+
+    @Override
+    protected void load() {
+        refresh();
+    }
+
+    /// Starts before consumers, timers and the web server, so none of them works with initial
+    /// values that the merchant has replaced.
+    @Override
+    public int getPhase() {
+        return Integer.MIN_VALUE;
+    }
+
+    /// @param document null while the initial settings are in force
+    private record Known(ShopSettings settings, @Nullable String document) {}
+}

@@ -1,0 +1,32 @@
+package com.winemall.starter.settings;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Hands the service's copy to gateways, which have neither a database nor Kafka. The path has no
+/// route from outside, and the document contains no secret.
+@RestController
+class SettingsReadModelController {
+
+    private final SettingsReadModel copy;
+
+    SettingsReadModelController(SettingsReadModel copy) {
+        this.copy = copy;
+    }
+
+    /// Answers 204 unless this instance knows a version after the given one.
+    @GetMapping("/shop-settings")
+    ResponseEntity<byte[]> newer(@RequestParam long after) {
+        return copy.documentAfter(after)
+                .map(it ->
+                        ResponseEntity.ok()
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .body(it.getBytes(UTF_8)))
+                .orElseGet(() -> ResponseEntity.noContent().build());
+    }
+}

@@ -1,0 +1,28 @@
+package com.winemall.starter.web;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Caches an expensive value, such as a count of many rows that every open console asks for. The
+/// value is reused for twenty times as long as it took to compute, so computing it never takes more
+/// than a twentieth of a processor.
+public final class CachedValue<T> {
+
+    private static final int TIMES = 20;
+
+    private @Nullable T value;
+    private long usableUntil;
+
+    public synchronized T get(Supplier<T> source) {
+        long start = System.nanoTime();
+        var last = value;
+        if (last != null && start - usableUntil < 0) {
+            return last;
+        }
+        var current = source.get();
+        long end = System.nanoTime();
+        value = current;
+        usableUntil = end + TIMES * (end - start);
+        return current;
+    }
+}

@@ -1,0 +1,20 @@
+package com.winemall.starter.web.idempotency;
+
+import com.winemall.starter.web.ProblemException;
+
+/// An idempotency key of one caller.
+///
+/// @param person id of the caller; two callers may use the same value
+/// @param value of the header `Idempotency-Key`
+public record IdempotencyKey(String person, String value) {
+
+    public static final String HEADER = "Idempotency-Key";
+    public static final int LENGTH_MAX = 255;
+
+    /// @throws ProblemException if the value of the header is empty or too long
+    public static void requireValid(String value) {
+        if (value.isBlank() || value.length() > LENGTH_MAX) {
+            throw ProblemException.invalid(HEADER, "must have 1 to 255 characters");
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package com.winemall.starter.web.idempotency;
+
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Adds the header to the OpenAPI document, for a controller method that uses [Idempotency].
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+@Parameter(
+        name = IdempotencyKey.HEADER,
+        in = ParameterIn.HEADER,
+        description = "A repeated request with the same key has no second effect.",
+        schema = @Schema(type = "string", minLength = 1, maxLength = IdempotencyKey.LENGTH_MAX))
+public @interface TakesIdempotencyKey {}

@@ -1,0 +1,5 @@
+/// Checks the pictures that the merchant uploads, and removes their metadata.
+@NullMarked
+package com.winemall.starter.web.pictures;
+
+import org.jspecify.annotations.NullMarked;

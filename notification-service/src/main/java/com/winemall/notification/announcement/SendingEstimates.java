@@ -1,0 +1,92 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailSettings;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Estimates when the last mail of an announcement is sent, from the shop's rate and the mails that
+/// go first. Mails about orders that are placed in the meantime add to that time.
+@Component
+class SendingEstimates {
+
+    private final Announcements announcements;
+    private final Audience audience;
+    private final MailQueries queries;
+    private final MailSettings settings;
+    private final Clock clock;
+
+    SendingEstimates(
+            Announcements announcements,
+            Audience audience,
+            MailQueries queries,
+            MailSettings settings,
+            Clock clock) {
+        this.announcements = announcements;
+        this.audience = audience;
+        this.queries = queries;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    Estimate of(Announcement announcement, NoticeMail.Announcement content, Instant sendAt) {
+        var size = audience.size(announcement.draft().groupId());
+        var duration = settings.timeToSend(size.recipients());
+        var lastAt = later(sendAt, endOfEarlierMails(announcement.id(), sendAt)).plus(duration);
+        var sale = content.sale();
+        var opensAt = sale != null && sale.release() ? sale.opensAt() : null;
+        return new Estimate(
+                size.recipients(),
+                size.leftOut(),
+                settings.perSecond(),
+                duration.toSeconds(),
+                lastAt,
+                opensAt,
+                opensAt != null && lastAt.isAfter(opensAt));
+    }
+
+    /// Returns when the mails that wait now, and the announcements that begin earlier, are sent.
+    private Instant endOfEarlierMails(AnnouncementId id, Instant sendAt) {
+        var end = clock.instant().plus(settings.timeToSend(queries.backlog()));
+        for (var other :
+                announcements.findByStatusAndSendAtLessThanEqualOrderBySendAt(
+                        Announcement.Status.SCHEDULED, sendAt)) {
+            if (!other.id().equals(id)) {
+                end =
+                        later(end, Objects.requireNonNull(other.sendAt()))
+                                .plus(
+                                        settings.timeToSend(
+                                                audience.size(other.draft().groupId())
+                                                        .recipients()));
+            }
+        }
+        return end;
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    /// @param recipients the customers who would get it now
+    /// @param leftOut the customers of the group who have not agreed to advertising, or whose
+    ///   address is suppressed
+    /// @param perSecond the mails that the shop sends in a second
+    /// @param seconds how long the mails of this announcement take at that rate
+    /// @param lastAt when the last one is sent
+    /// @param opensAt present if the announcement is about a release
+    /// @param late true if the last mail is sent after the release has opened
+    @Schema(name = "AnnouncementEstimate")
+    record Estimate(
+            int recipients,
+            int leftOut,
+            double perSecond,
+            long seconds,
+            Instant lastAt,
+            @Nullable Instant opensAt,
+            boolean late) {}
+}

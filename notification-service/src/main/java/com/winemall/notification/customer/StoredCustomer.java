@@ -1,0 +1,71 @@
+package com.winemall.notification.customer;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerChanged;
+import com.winemall.contracts.user.UserEvent.CustomerRegistered;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What this service keeps of a customer.
+///
+/// @param email null if the customer has left, as are name and locale
+record StoredCustomer(
+        CustomerId id,
+        long version,
+        @Nullable String email,
+        @Nullable String name,
+        @Nullable String locale,
+        Membership membership) {
+
+    private static final Membership NONE = new Membership(List.of(), false, false, null);
+
+    /// Returns no copy for the event about a new VIP, which has no address. Storing that event's
+    /// version would make an older event with a new address look outdated.
+    static Stream<StoredCustomer> of(UserEvent event) {
+        return switch (event) {
+            case CustomerRegistered(
+                            var id,
+                            var version,
+                            var email,
+                            var name,
+                            var locale,
+                            _,
+                            var membership) ->
+                    Stream.of(new StoredCustomer(id, version, email, name, locale, membership));
+            case CustomerChanged(
+                            var id,
+                            var version,
+                            var email,
+                            var name,
+                            var locale,
+                            _,
+                            var membership) ->
+                    Stream.of(new StoredCustomer(id, version, email, name, locale, membership));
+            case UserEvent.CustomerLeft(var id, var version, _, _) ->
+                    Stream.of(new StoredCustomer(id, version, null, null, null, NONE));
+            case UserEvent.CustomerBecameVip _ -> Stream.empty();
+        };
+    }
+
+    boolean hasLeft() {
+        return email == null;
+    }
+
+    /// Returns the customer's consent to advertising, or null if they do not consent.
+    @Nullable AdvertisingDecision consent() {
+        var decision = membership.advertising();
+        return decision != null && decision.agreed() ? decision : null;
+    }
+
+    boolean refusesAdvertising() {
+        return membership.advertising() != null && consent() == null;
+    }
+
+    boolean isMinor() {
+        return Boolean.TRUE.equals(membership.minor());
+    }
+}

@@ -1,0 +1,55 @@
+package com.winemall.orchestrator.audit;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.client.RestClientException;
+
+/// Reads a list of another service page by page, up to its end or the first failure.
+final class FactCursor {
+
+    private final Function<UUID, List<Fact>> pages;
+    private final Deque<Fact> read = new ArrayDeque<>();
+    private UUID last = FactReader.BEFORE_ALL;
+    private boolean atEnd;
+    private @Nullable RestClientException failure;
+
+    /// @param pages reads the page after an order id
+    FactCursor(Function<UUID, List<Fact>> pages) {
+        this.pages = pages;
+    }
+
+    /// The id of the next order in the list.
+    Optional<UUID> next() {
+        if (read.isEmpty() && !atEnd) {
+            readPage();
+        }
+        return Optional.ofNullable(read.peek()).map(Fact::orderId);
+    }
+
+    /// Moves past this order if it is the next one.
+    Optional<Fact> take(UUID orderId) {
+        return next().filter(orderId::equals).map(_ -> read.remove());
+    }
+
+    /// Why the list could not be read to its end.
+    Optional<RestClientException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    private void readPage() {
+        try {
+            read.addAll(pages.apply(last));
+        } catch (RestClientException e) {
+            failure = e;
+        }
+        atEnd = read.isEmpty();
+        if (!atEnd) {
+            last = read.getLast().orderId();
+        }
+    }
+}

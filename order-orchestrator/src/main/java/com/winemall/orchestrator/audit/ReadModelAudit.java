@@ -1,0 +1,123 @@
+package com.winemall.orchestrator.audit;
+
+import static java.util.stream.Collectors.joining;
+
+import com.winemall.audit.Check;
+import com.winemall.audit.Violation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.client.RestClientException;
+
+/// Finds lost events by checking the [ReadModelRule]s. As with the rules about orders, a difference
+/// counts only if it is older than the grace period, and a second reading returns the same.
+final class ReadModelAudit {
+
+    private final FactReader reader;
+
+    ReadModelAudit(FactReader reader) {
+        this.reader = reader;
+    }
+
+    /// @param lag is added to the grace period for a difference that is no finding yet
+    Check check(
+            ReadModelRule rule, AuditScope scope, FactFilter selection, Instant now, Duration lag) {
+
+        var grace = rule.id().grace();
+        try {
+            var suspects = differences(rule, selection);
+            boolean isStrict = scope.isStrictAbout(rule.id());
+            suspects.removeIf(it ->
+                    !isStrict
+                            && it.hasChangedSince(
+                                    now.minus(
+                                            scope.knows(rule.id(), it.id())
+                                                    ? grace
+                                                    : grace.plus(lag))));
+            var again =
+                    differences(
+                            rule, FactFilter.of(suspects.stream().map(Difference::id).toList()));
+            var first = Set.copyOf(suspects);
+            var offenders =
+                    again.stream()
+                            .filter(it -> isStrict || first.contains(it))
+                            .map(it -> new Violation(it.id(), it.describe(rule)))
+                            .toList();
+            return Check.of(rule.id(), offenders);
+        } catch (RestClientException e) {
+            return Check.notRun(rule.id(), ShopAudit.reason(e));
+        }
+    }
+
+    /// Returns the selected originals whose copies lack something, ordered by id.
+    ///
+    /// @throws RestClientException if a service does not answer
+    List<Difference> differences(ReadModelRule rule, FactFilter selection) {
+        List<Difference> differences = new ArrayList<>();
+        reader.forEachPage(
+                rule.original(),
+                selection,
+                Items.class,
+                Items::id,
+                originals -> {
+                    var copies = copiesOf(rule, originals);
+                    for (var original : originals) {
+                        var copy = copies.get(original.id());
+                        Set<String> missing = new TreeSet<>(original.items());
+                        missing.removeAll(copy == null ? rule.withoutCopy() : copy.items());
+                        if (!missing.isEmpty()) {
+                            differences.add(new Difference(original, copy, missing));
+                        }
+                    }
+                });
+        return differences;
+    }
+
+    private Map<UUID, Items> copiesOf(ReadModelRule rule, List<Items> originals) {
+        var ids = originals.stream().map(Items::id).toList();
+        return reader.byId(rule.copy(), FactFilter.of(ids), Items.class, Items::id);
+    }
+
+    /// What one service knows about an order, a member, a wine or a sale.
+    ///
+    /// @param items each begins with a word in capitals, which may be followed by details
+    /// @param since when it last changed, if the service knows that
+    record Items(UUID id, Set<String> items, @Nullable Long version, @Nullable Instant since) {
+
+        private boolean hasChangedSince(Instant moment) {
+            return since != null && !since.isBefore(moment);
+        }
+    }
+
+    /// @param missing the items of the original that the copy lacks
+    record Difference(Items original, @Nullable Items copy, Set<String> missing) {
+
+        UUID id() {
+            return original.id();
+        }
+
+        /// Returns the first word of each missing item.
+        List<String> missingKinds() {
+            return missing.stream().map(item -> item.split(" ", 2)[0]).toList();
+        }
+
+        private boolean hasChangedSince(Instant moment) {
+            return original.hasChangedSince(moment)
+                    || (copy != null && copy.hasChangedSince(moment));
+        }
+
+        private String describe(ReadModelRule rule) {
+            return "%s: %s lacks %s"
+                    .formatted(
+                            id(),
+                            rule.copy().service().id(),
+                            missingKinds().stream().distinct().collect(joining(", ")));
+        }
+    }
+}

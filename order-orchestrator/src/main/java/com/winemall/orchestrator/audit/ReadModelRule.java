@@ -1,0 +1,82 @@
+package com.winemall.orchestrator.audit;
+
+import com.winemall.audit.AuditRule;
+import com.winemall.starter.clients.ShopService;
+import java.util.List;
+import java.util.Set;
+
+/// Something that one service knows only from the events of another one, so that a lost event
+/// leaves it wrong for good. Both services list `items` for each order, member, wine or sale, and
+/// the copy must have every item of the original (ADR 70).
+///
+/// @param withoutCopy the items that count as copied if the copy's list does not have the id
+record ReadModelRule(AuditRule id, FactList original, FactList copy, Set<String> withoutCopy) {
+
+    static final ReadModelRule MEMBERS =
+            new ReadModelRule(
+                    AuditRule.MEMBER_IS_COPIED,
+                    new FactList(ShopService.USERS, "members"),
+                    new FactList(ShopService.NOTIFICATIONS, "customers"),
+                    Set.of());
+
+    static final ReadModelRule ADDRESSES =
+            new ReadModelRule(
+                    AuditRule.ADDRESS_HAS_MEMBER,
+                    new FactList(ShopService.NOTIFICATIONS, "customers-with-address"),
+                    new FactList(ShopService.USERS, "members"),
+                    Set.of());
+
+    static final ReadModelRule FORMER_MEMBERS =
+            new ReadModelRule(
+                    AuditRule.DELETION_IS_COPIED,
+                    new FactList(ShopService.USERS, "former-members"),
+                    new FactList(ShopService.ORDERS, "former-customers"),
+                    Set.of());
+
+    static final ReadModelRule MAILS =
+            new ReadModelRule(
+                    AuditRule.PROGRESS_HAS_MAIL,
+                    new FactList(ShopService.ORDERS, "due-mails"),
+                    new FactList(ShopService.NOTIFICATIONS, "written-mails"),
+                    Set.of());
+
+    static final ReadModelRule OFFERS =
+            new ReadModelRule(
+                    AuditRule.SHARE_HAS_OFFER,
+                    new FactList(ShopService.ORDERS, "due-offers"),
+                    new FactList(ShopService.NOTIFICATIONS, "written-mails"),
+                    Set.of());
+
+    static final ReadModelRule GRADES =
+            new ReadModelRule(
+                    AuditRule.LARGE_ORDER_MAKES_VIP,
+                    new FactList(ShopService.ORDERS, "large-orders"),
+                    new FactList(ShopService.USERS, "graded-orders"),
+                    Set.of("MAKES_NO_VIP"));
+
+    /// A paid order without stock breaks an [OrderRule] instead.
+    static final ReadModelRule SHIPMENTS =
+            new ReadModelRule(
+                    AuditRule.SHIPMENT_IS_COPIED,
+                    new FactList(ShopService.ORDERS, "shipments"),
+                    new FactList(ShopService.PRODUCTS, "shipments"),
+                    Set.of("SENT", "IN_SHOP"));
+
+    static final ReadModelRule PACK_SIZES =
+            new ReadModelRule(
+                    AuditRule.PACK_SIZE_IS_COPIED,
+                    new FactList(ShopService.PRODUCTS, "pack-sizes"),
+                    new FactList(ShopService.ORDERS, "pack-sizes"),
+                    Set.of("PACK_SIZE 1"));
+
+    static final List<ReadModelRule> ALL =
+            List.of(
+                    MEMBERS,
+                    ADDRESSES,
+                    FORMER_MEMBERS,
+                    MAILS,
+                    OFFERS,
+                    GRADES,
+                    SHIPMENTS,
+                    PACK_SIZES);
+}

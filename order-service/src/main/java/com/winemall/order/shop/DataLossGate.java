@@ -1,0 +1,117 @@
+package com.winemall.order.shop;
+
+import com.winemall.audit.order.NoticedDataLoss;
+import com.winemall.starter.LoadedAtStart;
+import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.PublishedHeartbeats;
+import com.winemall.starter.database.dataloss.PublishedHeartbeats.DataLossState;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/// Stops new orders, entries and payments while a database that they rely on has an open rewind
+/// (ADR 68). The state is kept in memory, so that checking it costs an order no query.
+@Component
+public class DataLossGate extends LoadedAtStart {
+
+    private static final Logger log = LoggerFactory.getLogger(DataLossGate.class);
+    static final String ORDERS = "order-service";
+    private static final String PRODUCTS = "product-service";
+    private static final String SAGAS = "order-orchestrator";
+    private static final String COUPONS = "coupon-service";
+
+    private final DataLosses own;
+    private final PublishedHeartbeats published;
+    private final Map<String, DataLossState> others = new ConcurrentHashMap<>();
+    private volatile boolean isFailing;
+    private volatile boolean hasReadOthers;
+
+    DataLossGate(DataLosses own, PublishedHeartbeats published) {
+        this.own = own;
+        this.published = published;
+    }
+
+    /// Returns whether the database of orders, of stock or of sagas has an open rewind.
+    public boolean isSellingStopped() {
+        return own.open().isPresent() || hasOpenLoss(PRODUCTS) || hasOpenLoss(SAGAS);
+    }
+
+    /// @throws ProblemException `SELLING_STOPPED`
+    public void requireSelling() {
+        if (isSellingStopped()) {
+            throw new ProblemException(
+                    CommonProblem.SELLING_STOPPED,
+                    "The shop takes no orders, entries or payments until its staff have checked its records; try again later");
+        }
+    }
+
+    /// @throws ProblemException `SELLING_STOPPED` while the database of coupons has an open rewind
+    public void requireCoupons() {
+        if (hasOpenLoss(COUPONS)) {
+            throw new ProblemException(
+                    CommonProblem.SELLING_STOPPED,
+                    "Coupons cannot be used until the shop's staff have checked its records; order without the coupon, or try again later");
+        }
+    }
+
+    private boolean hasOpenLoss(String service) {
+        var state = others.get(service);
+        return state != null && state.isOpen();
+    }
+
+    /// Returns whether [#lastDataLosses] may lack one.
+    boolean mayHaveUnnoticedLoss() {
+        return !hasReadOthers || own.mayHaveUnnoticedLoss();
+    }
+
+    /// Returns the last rewind of each database that orders rely on, even if it is resolved. That
+    /// of this service is read from its database.
+    Set<NoticedDataLoss> lastDataLosses() {
+        Set<NoticedDataLoss> last = new HashSet<>();
+        own.readLastNoticedAt().ifPresent(at -> last.add(new NoticedDataLoss(ORDERS, at)));
+        others.forEach((service, state) -> {
+            if (state.lastNoticedAt() != null) {
+                last.add(new NoticedDataLoss(service, state.lastNoticedAt()));
+            }
+        });
+        return last;
+    }
+
+    /// A service that has published nothing keeps its last state, so that an emptied Kafka does not
+    /// open the gate.
+    @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
+    void readOthers() {
+        try {
+            others.putAll(published.dataLossesOf(List.of(PRODUCTS, SAGAS, COUPONS)));
+            hasReadOthers = true;
+            isFailing = false;
+        } catch (KafkaException e) {
+            if (!isFailing) {
+                log.atWarn()
+                        .setCause(e)
+                        .log("rewinds of other services not read; their last state stays in force");
+            }
+            isFailing = true;
+        }
+    }
+
+    /// Without this, the first requests of an instance could buy during a rewind, and would be
+    /// refused a hand-over although there is none.
+    ///
+    /// The service also starts while Kafka is down. It then lets no order leave until Kafka is
+    /// back.
+    @Override
+    protected void load() {
+        readOthers();
+    }
+}

@@ -1,0 +1,86 @@
+package com.winemall.user.member;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Contact;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.starter.database.PersonalDataEraser;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.session.Revocations;
+import java.time.Clock;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Deletes a member and all their logins. Their orders stay with order-service, under an id that no
+/// longer leads to a person. That service keeps their contact only while it may owe them money.
+@Component
+@Transactional
+public class DeleteAccountHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(DeleteAccountHandler.class);
+
+    private final Members members;
+    private final PasswordVerifier verifier;
+    private final Administrators administrators;
+    private final FormerMailboxes mailboxes;
+    private final PersonalDataEraser eraser;
+    private final MemberEvents events;
+    private final Revocations revocations;
+    private final List<AccountDeletionListener> listeners;
+    private final Clock clock;
+
+    DeleteAccountHandler(
+            Members members,
+            PasswordVerifier verifier,
+            Administrators administrators,
+            FormerMailboxes mailboxes,
+            PersonalDataEraser eraser,
+            MemberEvents events,
+            Revocations revocations,
+            List<AccountDeletionListener> listeners,
+            Clock clock) {
+        this.members = members;
+        this.verifier = verifier;
+        this.administrators = administrators;
+        this.mailboxes = mailboxes;
+        this.eraser = eraser;
+        this.events = events;
+        this.revocations = revocations;
+        this.listeners = listeners;
+        this.clock = clock;
+    }
+
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void handle(VerifiedPassword verified) {
+        administrators.lock();
+        delete(verifier.lock(verified));
+    }
+
+    /// Deletes an account that its owner had deleted before the database went back in time.
+    ///
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void deleteAgain(CustomerId id) {
+        administrators.lock();
+        members.findLockedById(id.value()).ifPresent(this::delete);
+    }
+
+    /// @param member locked; after [Administrators#lock()] if it may be an administrator
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void delete(Member member) {
+        administrators.requireAnother(member);
+        long lastVersion = member.version() + 1;
+        // The address of an unclaimed account is remembered so that it is not imported again.
+        if (member.emailConfirmed() || member.isUnclaimed()) {
+            mailboxes.add(new EmailAddress(member.email()));
+        }
+        revocations.revoke(member.id(), member.version());
+        listeners.forEach(listener -> listener.leaving(member.id()));
+        members.delete(member);
+        eraser.erase(List.of(member.id()));
+        var contact = new Contact(member.email(), member.name(), member.locale().code());
+        events.publish(new CustomerLeft(member.id(), lastVersion, clock.instant(), contact));
+        log.atInfo().addKeyValue("customerId", member.id()).log("member left");
+    }
+}
