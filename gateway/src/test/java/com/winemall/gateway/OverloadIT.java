@@ -3,7 +3,7 @@ package com.winemall.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.gateway.overload.Load;
+import com.winemall.gateway.overload.LoadMonitor;
 import com.winemall.gateway.overload.Priority;
 import com.winemall.gateway.ratelimit.RateLimiter;
 import java.net.InetAddress;
@@ -26,10 +26,10 @@ class OverloadIT {
     private static final String[] BROWSER = {"Accept", "text/html,*/*"};
 
     private final int port;
-    private final Load load;
+    private final LoadMonitor load;
     private final CompletableFuture<Void> answer = new CompletableFuture<>();
 
-    OverloadIT(@LocalServerPort int port, Load load) {
+    OverloadIT(@LocalServerPort int port, LoadMonitor load) {
         this.port = port;
         this.load = load;
     }
@@ -79,7 +79,7 @@ class OverloadIT {
     }
 
     @Test
-    void a_shared_answer_is_refused_only_to_a_poll() {
+    void a_cached_response_is_refused_only_to_a_poll() {
         letWait(6_000);
         var client = Client.of(port);
         var request = client.to("/api/closure").header("Sec-Fetch-Site", "same-origin");

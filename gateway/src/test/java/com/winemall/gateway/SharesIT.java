@@ -62,7 +62,7 @@ class SharesIT {
                                         "watches",
                                         "pages",
                                         "shared-reads"))
-                        .allMatch(budget -> used(budget) == 0));
+                        .allMatch(quota -> used(quota) == 0));
     }
 
     @Test
@@ -120,7 +120,7 @@ class SharesIT {
     }
 
     @Test
-    void the_body_of_an_entry_is_taken_from_the_budget() throws IOException {
+    void the_body_of_an_entry_is_taken_from_the_quota() throws IOException {
         send(
                 "POST /api/events/" + UUID.randomUUID() + "/entries",
                 "Content-Type: application/json",
@@ -323,7 +323,7 @@ class SharesIT {
         return socket;
     }
 
-    private double used(String budget) {
-        return meters.get("winemall.budget.used").tag("budget", budget).gauge().value();
+    private double used(String quota) {
+        return meters.get("winemall.budget.used").tag("budget", quota).gauge().value();
     }
 }

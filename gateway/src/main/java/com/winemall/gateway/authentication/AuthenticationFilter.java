@@ -31,20 +31,20 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     private static final Set<String> LOGOUTS =
             Set.of("POST /api/auth/logout", "DELETE /api/session");
 
-    private final KeyTokens keys;
-    private final Identities identities;
+    private final ApiKeyTokens keys;
+    private final Authenticator authenticator;
     private final Revocations revocations;
     private final RateLimiter limits;
     private final ProblemWriter problems;
 
     AuthenticationFilter(
-            KeyTokens keys,
-            Identities identities,
+            ApiKeyTokens keys,
+            Authenticator authenticator,
             Revocations revocations,
             RateLimiter limits,
             ProblemWriter problems) {
         this.keys = keys;
-        this.identities = identities;
+        this.authenticator = authenticator;
         this.revocations = revocations;
         this.limits = limits;
         this.problems = problems;
@@ -91,7 +91,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                             ? new CrossSiteRequest()
                             : new Anonymous());
         }
-        return identities.identify(
+        return authenticator.identify(
                 bearer,
                 AccessCookie.of(request),
                 () -> AccessCookie.isSameOrigin(request),

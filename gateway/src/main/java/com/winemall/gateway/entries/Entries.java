@@ -2,15 +2,15 @@ package com.winemall.gateway.entries;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.gateway.authentication.Identities;
+import com.winemall.gateway.authentication.Authenticator;
 import com.winemall.gateway.authentication.Identity;
 import com.winemall.gateway.entries.EntryQueue.Waiting;
-import com.winemall.gateway.overload.Load;
+import com.winemall.gateway.overload.LoadMonitor;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
-import com.winemall.gateway.ratelimit.Budget;
-import com.winemall.gateway.ratelimit.Budgets;
-import com.winemall.gateway.ratelimit.OverBudget;
+import com.winemall.gateway.ratelimit.Quota;
+import com.winemall.gateway.ratelimit.QuotaExceeded;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import com.winemall.gateway.ratelimit.RateLimiter.Permit;
@@ -45,21 +45,21 @@ public class Entries {
     private static final Pattern HEADER_IN_FRAME = Pattern.compile("[\\w.:-]{1,128}");
 
     private final Map<PoolKind, EntryQueue> queues = new EnumMap<>(PoolKind.class);
-    private final Map<PoolKind, Budget> places = new EnumMap<>(PoolKind.class);
-    private final Identities identities;
+    private final Map<PoolKind, Quota> places = new EnumMap<>(PoolKind.class);
+    private final Authenticator authenticator;
     private final RateLimiter limits;
     private final ProblemWriter problems;
-    private final Load load;
+    private final LoadMonitor load;
 
     Entries(
             EntryBatches batches,
-            Identities identities,
+            Authenticator authenticator,
             RateLimiter limits,
-            Budgets budgets,
+            Quotas quotas,
             ProblemWriter problems,
-            Load load,
+            LoadMonitor load,
             Clock clock) {
-        this.identities = identities;
+        this.authenticator = authenticator;
         this.limits = limits;
         this.problems = problems;
         this.load = load;
@@ -67,7 +67,7 @@ public class Entries {
             queues.put(kind, new EntryQueue(kind, batches, clock));
             places.put(
                     kind,
-                    budgets.create(
+                    quotas.create(
                             kind.label(), WAITING_MAX, WAITING_PER_ADDRESS, WAITING_PER_MEMBER));
         }
     }
@@ -78,7 +78,7 @@ public class Entries {
     /// @param token null for a visitor who is not logged in
     /// @return completes with a response in any case
     public CompletableFuture<EntryResponse> enter(
-            Sender sender,
+            EntrySource source,
             @Nullable String token,
             String path,
             byte[] body,
@@ -86,16 +86,16 @@ public class Entries {
             @Nullable String ticket) {
         var kind = PoolKind.of(path).orElse(null);
         if (token == null) {
-            return refuse(sender, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REFUSAL);
+            return refuse(source, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REFUSAL);
         }
         if (kind == null || !isPlain(key) || !isPlain(ticket)) {
             return refuse(
-                    sender,
+                    source,
                     GatewayProblem.INVALID_REQUEST,
                     "Name the path of an entry or a claim, with a valid key and ticket");
         }
-        return add(sender, new Entry(kind, kind.poolIn(path), token, body, key, ticket))
-                .thenApply(outcome -> response(sender, outcome, path));
+        return add(source, new Entry(kind, kind.poolIn(path), token, body, key, ticket))
+                .thenApply(outcome -> response(source, outcome, path));
     }
 
     private static boolean isPlain(@Nullable String header) {
@@ -103,18 +103,18 @@ public class Entries {
     }
 
     private CompletableFuture<EntryResponse> refuse(
-            Sender sender, GatewayProblem problem, String detail) {
+            EntrySource source, GatewayProblem problem, String detail) {
         return CompletableFuture.completedFuture(
-                response(sender, new Outcome.Refused(problem, detail, null), "/"));
+                response(source, new EntryOutcome.Refused(problem, detail, null), "/"));
     }
 
     /// The entry gets its time at once, but joins the queue only after its token, the rate limits
-    /// and its sender's share have been checked.
-    CompletableFuture<Outcome> add(Sender sender, Entry entry) {
+    /// and its client's share have been checked.
+    CompletableFuture<EntryOutcome> add(EntrySource source, Entry entry) {
         var waiting = Objects.requireNonNull(queues.get(entry.kind())).receive(entry);
-        identities
+        authenticator
                 .verify(entry.token())
-                .flatMap(identity -> check(waiting, identity, sender))
+                .flatMap(identity -> check(waiting, identity, source))
                 .subscribe(
                         waiting.outcome()::complete, e -> waiting.outcome().complete(refusal(e)));
         return waiting.outcome();
@@ -122,33 +122,34 @@ public class Entries {
 
     /// Completes with the refusal, or empty if the entry has joined the queue. The rate limits also
     /// count entries with an invalid token.
-    private Mono<Outcome> check(Waiting waiting, Identity identity, Sender sender) {
+    private Mono<EntryOutcome> check(Waiting waiting, Identity identity, EntrySource source) {
         var client =
                 new Client(
                         identity instanceof Identity.Customer it ? it.id() : null,
-                        sender.address());
+                        source.address());
         var permit =
-                sender.hasPermit()
+                source.hasPermit()
                         ? Mono.<Permit>just(new Permit.Granted())
                         : limits.acquire(false, client);
         return permit.flatMap(it ->
                 it instanceof Permit.Later(var delay)
-                        ? Mono.just(Outcome.tooMany(delay))
+                        ? Mono.just(EntryOutcome.tooMany(delay))
                         : join(waiting, identity, client));
     }
 
-    private Mono<Outcome> join(Waiting waiting, Identity identity, Client client) {
+    private Mono<EntryOutcome> join(Waiting waiting, Identity identity, Client client) {
         if (identity instanceof Identity.KeysUnavailable) {
-            return Mono.just(Outcome.unavailable());
+            return Mono.just(EntryOutcome.unavailable());
         }
         if (client.customer() == null) {
             return Mono.just(
-                    new Outcome.Refused(
+                    new EntryOutcome.Refused(
                             GatewayProblem.UNAUTHENTICATED, Identity.InvalidToken.REFUSAL, null));
         }
         if (waiting.entry().isTooLarge()) {
             var detail = "The body, the key or the ticket is too long for an entry";
-            return Mono.just(new Outcome.Refused(GatewayProblem.INVALID_REQUEST, detail, null));
+            return Mono.just(
+                    new EntryOutcome.Refused(GatewayProblem.INVALID_REQUEST, detail, null));
         }
         var place = Objects.requireNonNull(places.get(waiting.entry().kind())).take(client, 1);
         var _ = waiting.outcome().whenComplete((_, _) -> place.close());
@@ -157,33 +158,33 @@ public class Entries {
         return Mono.empty();
     }
 
-    private static Outcome refusal(Throwable failure) {
-        if (failure instanceof OverBudget over) {
+    private static EntryOutcome refusal(Throwable failure) {
+        if (failure instanceof QuotaExceeded over) {
             return over.isOwnShare()
-                    ? Outcome.tooMany(ProblemWriter.RETRY_AFTER)
-                    : Outcome.unavailable();
+                    ? EntryOutcome.tooMany(ProblemWriter.RETRY_AFTER)
+                    : EntryOutcome.unavailable();
         }
         log.error("entry not checked", failure);
-        return Outcome.unavailable();
+        return EntryOutcome.unavailable();
     }
 
     /// @param outcome the final outcome of an entry
-    EntryResponse response(Sender sender, Outcome outcome, String path) {
+    EntryResponse response(EntrySource source, EntryOutcome outcome, String path) {
         return switch (outcome) {
-            case Outcome.Answered(var response)
+            case EntryOutcome.Answered(var response)
                     when response.status() == HttpStatus.SERVICE_UNAVAILABLE.value() ->
                     new EntryResponse(
                             response.status(),
                             retryAfter(ProblemWriter.RETRY_AFTER),
                             response.body());
-            case Outcome.Answered(var response) -> response;
-            case Outcome.Again _ -> response(sender, Outcome.unavailable(), path);
-            case Outcome.Refused(var problem, var detail, var retryAfter) ->
+            case EntryOutcome.Answered(var response) -> response;
+            case EntryOutcome.Again _ -> response(source, EntryOutcome.unavailable(), path);
+            case EntryOutcome.Refused(var problem, var detail, var retryAfter) ->
                     new EntryResponse(
                             problem.status(),
                             retryAfter == null ? Map.of() : retryAfter(retryAfter),
                             new String(
-                                    problems.refusal(problem, detail, path, sender.address()),
+                                    problems.refusal(problem, detail, path, source.address()),
                                     UTF_8));
         };
     }

@@ -34,7 +34,7 @@ class EntryBatches {
     /// @param watermark null for a batch of the side queue
     /// @return one outcome for each of the entries
     /// @throws RuntimeException if the service does not respond, or refuses the whole batch
-    List<Outcome> send(PoolKind kind, List<Waiting> batch, @Nullable Instant watermark) {
+    List<EntryOutcome> send(PoolKind kind, List<Waiting> batch, @Nullable Instant watermark) {
         var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
         var response =
                 Objects.requireNonNull(post(kind.upstream(), kind, entries, watermark).block());
@@ -76,12 +76,12 @@ class EntryBatches {
     private record Reply(
             @Nullable EntryResponse response,
             @Nullable Long againAfter,
-            Outcome.@Nullable Wait waitsFor) {
+            EntryOutcome.@Nullable Wait waitsFor) {
 
-        Outcome outcome() {
+        EntryOutcome outcome() {
             return response != null
-                    ? new Outcome.Answered(response)
-                    : new Outcome.Again(
+                    ? new EntryOutcome.Answered(response)
+                    : new EntryOutcome.Again(
                             Duration.ofMillis(Objects.requireNonNull(againAfter)),
                             Objects.requireNonNull(waitsFor));
         }

@@ -102,11 +102,11 @@ class EntryFilter implements WebFilter {
                     GatewayProblem.UNSUPPORTED_MEDIA_TYPE,
                     "Send the body as application/json");
         }
-        var sender = new Sender(RateLimiter.Client.addressOf(request), false);
-        return Mono.fromFuture(entries.add(sender, entry))
+        var source = new EntrySource(RateLimiter.Client.addressOf(request), false);
+        return Mono.fromFuture(entries.add(source, entry))
                 .flatMap(outcome ->
                         write(
-                                entries.response(sender, outcome, entry.path()),
+                                entries.response(source, outcome, entry.path()),
                                 exchange.getResponse()));
     }
 

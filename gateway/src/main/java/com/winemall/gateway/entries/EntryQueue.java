@@ -90,7 +90,7 @@ final class EntryQueue {
 
     /// This method is synchronized so that a later place never gets an earlier time, and no
     /// watermark passes an entry that has its time already.
-    private synchronized Waiting receive(Entry entry, CompletableFuture<Outcome> outcome) {
+    private synchronized Waiting receive(Entry entry, CompletableFuture<EntryOutcome> outcome) {
         var waiting = new Waiting(++places, clock.instant(), entry, outcome);
         undecided.add(waiting);
         var _ = outcome.whenComplete((_, _) -> decided(waiting));
@@ -167,7 +167,7 @@ final class EntryQueue {
             List<Runnable> answers = new ArrayList<>();
             for (var waiting : batch) {
                 var outcome = next.next();
-                if (outcome instanceof Outcome.Again(var after, var waitsFor)) {
+                if (outcome instanceof EntryOutcome.Again(var after, var waitsFor)) {
                     repeat(waiting, after, waitsFor);
                 } else {
                     decided(waiting);
@@ -179,8 +179,8 @@ final class EntryQueue {
             // The oldest entry still waits for a draw, so another gateway or instance has to go on
             // first.
             if (!outcomes.isEmpty()
-                    && outcomes.getFirst() instanceof Outcome.Again(var after, var waitsFor)
-                    && waitsFor == Outcome.Wait.DRAW) {
+                    && outcomes.getFirst() instanceof EntryOutcome.Again(var after, var waitsFor)
+                    && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
         } catch (RuntimeException | Error e) {
@@ -195,11 +195,11 @@ final class EntryQueue {
                         .addKeyValue("reason", e.toString())
                         .log("no response to entries");
             }
-            batch.forEach(waiting -> waiting.outcome().complete(Outcome.unavailable()));
+            batch.forEach(waiting -> waiting.outcome().complete(EntryOutcome.unavailable()));
         }
     }
 
-    private void repeat(Waiting waiting, Duration after, Outcome.Wait waitsFor) {
+    private void repeat(Waiting waiting, Duration after, EntryOutcome.Wait waitsFor) {
         var later =
                 CompletableFuture.delayedExecutor(
                         after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
@@ -217,7 +217,7 @@ final class EntryQueue {
                 if (waiting.mayBeRepeated()) {
                     later.execute(waiting::join);
                 } else {
-                    waiting.outcome().complete(Outcome.unavailable());
+                    waiting.outcome().complete(EntryOutcome.unavailable());
                 }
             }
         }
@@ -229,11 +229,14 @@ final class EntryQueue {
         private final long place;
         private final Instant arrivedAt;
         private final Entry entry;
-        private final CompletableFuture<Outcome> outcome;
+        private final CompletableFuture<EntryOutcome> outcome;
         private @Nullable Long repeatedSinceNanos;
 
         private Waiting(
-                long place, Instant arrivedAt, Entry entry, CompletableFuture<Outcome> outcome) {
+                long place,
+                Instant arrivedAt,
+                Entry entry,
+                CompletableFuture<EntryOutcome> outcome) {
             this.place = place;
             this.arrivedAt = arrivedAt;
             this.entry = entry;
@@ -248,7 +251,7 @@ final class EntryQueue {
             return entry;
         }
 
-        CompletableFuture<Outcome> outcome() {
+        CompletableFuture<EntryOutcome> outcome() {
             return outcome;
         }
 

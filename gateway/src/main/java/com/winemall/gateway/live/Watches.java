@@ -2,12 +2,12 @@ package com.winemall.gateway.live;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.gateway.overload.Load;
+import com.winemall.gateway.overload.LoadMonitor;
 import com.winemall.gateway.overload.Priority;
-import com.winemall.gateway.ratelimit.Budget;
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quota;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.routing.ServiceCalls;
-import com.winemall.gateway.shared.SharedAnswers;
+import com.winemall.gateway.shared.MicroCache;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.time.Duration;
@@ -32,7 +32,8 @@ import reactor.core.publisher.Flux;
 /// is the first work to stop under load, so a page may skip states, but always gets the latest.
 ///
 /// The right to read is checked again before each push, because the merchant can change the adult
-/// check while pages are open. [OpenPages] closes a page whose token has expired or was revoked.
+/// check while pages are open. [PageConnections] closes a page whose token has expired or was
+/// revoked.
 @Component
 class Watches {
 
@@ -62,25 +63,25 @@ class Watches {
     private static final Pattern NOW = Pattern.compile("\"now\":\"[^\"]*\"");
 
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
-    private final SharedAnswers shared;
-    private final Budget budget;
-    private final Load load;
+    private final MicroCache cache;
+    private final Quota quota;
+    private final LoadMonitor load;
     private Disposable ticking = Disposables.disposed();
 
-    Watches(SharedAnswers shared, Load load, Budgets budgets) {
-        this.budget = budgets.create("watches", WATCHES_MAX, PER_ADDRESS_MAX, PER_CALLER_MAX);
-        this.shared = shared;
+    Watches(MicroCache cache, LoadMonitor load, Quotas quotas) {
+        this.quota = quotas.create("watches", WATCHES_MAX, PER_ADDRESS_MAX, PER_CALLER_MAX);
+        this.cache = cache;
         this.load = load;
     }
 
     /// Replaces the paths that a page watches. Paths whose answers are not shared, that its
     /// customer may not read, or that exceed its share are left out; the page keeps polling those.
-    void replace(Page page, List<String> wanted) {
+    void replace(PageConnection page, List<String> wanted) {
         var paths =
                 wanted.stream()
                         .distinct()
                         .limit(PATHS_MAX)
-                        .filter(it -> shared.has(it, page.token()))
+                        .filter(it -> cache.has(it, page.token()))
                         .toList();
         var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
         // Only a page's first request skips the pace, so a client cannot ask for states at will.
@@ -98,8 +99,8 @@ class Watches {
         }
     }
 
-    private @Nullable Watch begin(String path, Page page) {
-        var lease = budget.tryTake(page.client());
+    private @Nullable Watch begin(String path, PageConnection page) {
+        var lease = quota.tryTake(page.client());
         return lease == null ? null : new Watch(path, page, lease).with(page, false);
     }
 
@@ -142,22 +143,22 @@ class Watches {
         private final String path;
 
         /// Maps each page to the content that it was sent last.
-        private final Map<Page, String> pages = new ConcurrentHashMap<>();
+        private final Map<PageConnection, String> pages = new ConcurrentHashMap<>();
 
         private final AtomicBoolean isReading = new AtomicBoolean();
         private final AtomicBoolean hasNews = new AtomicBoolean();
         private volatile @Nullable State latest;
 
         /// The pages that the present round of pushing has not reached yet.
-        private Iterator<Page> round = Collections.emptyIterator();
+        private Iterator<PageConnection> round = Collections.emptyIterator();
 
         /// The page whose share the lease is from. Both change only while the map computes this
         /// path.
-        private Page holder;
+        private PageConnection holder;
 
-        private Budget.Lease lease;
+        private Quota.Lease lease;
 
-        Watch(String path, Page holder, Budget.Lease lease) {
+        Watch(String path, PageConnection holder, Quota.Lease lease) {
             this.holder = holder;
             this.lease = lease;
             this.path = path;
@@ -166,7 +167,7 @@ class Watches {
         /// The page is sent the present state, even if it has had it before.
         ///
         /// @param isAtOnce false to leave that to the next tick, which has to look at all pages
-        Watch with(Page page, boolean isAtOnce) {
+        Watch with(PageConnection page, boolean isAtOnce) {
             var sent = isAtOnce ? latest : null;
             if (sent != null) {
                 page.send(sent.frame());
@@ -182,14 +183,14 @@ class Watches {
         /// Removes the pages. If one was the holder, another page takes over. Returns null if no
         /// page can, which ends this watch; a frame without a body then makes the remaining pages
         /// poll.
-        @Nullable Watch without(List<Page> leaving) {
+        @Nullable Watch without(List<PageConnection> leaving) {
             leaving.forEach(pages::remove);
             if (!leaving.contains(holder)) {
                 return this;
             }
             lease.close();
             for (var other : pages.keySet()) {
-                var taken = budget.tryTake(other.client());
+                var taken = quota.tryTake(other.client());
                 if (taken != null) {
                     holder = other;
                     lease = taken;
@@ -209,10 +210,10 @@ class Watches {
         /// Removes the pages that may no longer read this path. The frame without a body makes them
         /// poll, and the gateway's refusal then tells them what to do.
         private void dismissBarred() {
-            var readers = shared.readersOf(path);
+            var readers = cache.readersOf(path);
             var barred =
                     pages.keySet().stream()
-                            .filter(it -> !readers.contains(it.clearance()))
+                            .filter(it -> !readers.contains(it.accessLevel()))
                             .toList();
             if (!barred.isEmpty()) {
                 watches.computeIfPresent(path, (_, watch) -> watch.without(barred));
@@ -271,7 +272,7 @@ class Watches {
         private void read() {
             var reader = pages.keySet().stream().findAny();
             if (reader.isPresent() && isReading.compareAndSet(false, true)) {
-                shared.get(path, reader.get().token())
+                cache.get(path, reader.get().token())
                         .doFinally(_ -> isReading.set(false))
                         .subscribe(
                                 this::take,

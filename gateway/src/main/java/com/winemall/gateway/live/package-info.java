@@ -1,4 +1,5 @@
-/// The WebSockets of open pages, which end at the gateway (ADR 52). Start reading at [LiveRoute].
+/// The WebSockets of open pages, which end at the gateway (ADR 52). Start reading at
+/// [WebSocketRoute].
 @ApplicationModule(
         allowedDependencies = {
             "authentication",

@@ -53,13 +53,16 @@ public class LoadShedding implements WebFilter {
     /// The page has all of the shop's languages, so that a refusal costs no work.
     private final Supplier<byte[]> busyPage;
 
-    private final Load load;
+    private final LoadMonitor load;
     private final ProblemWriter problems;
     private final Map<Priority, Counter> shed = new EnumMap<>(Priority.class);
     private final AtomicInteger documents = new AtomicInteger();
 
     LoadShedding(
-            Load load, ProblemWriter problems, MeterRegistry meters, CurrentSettings settings) {
+            LoadMonitor load,
+            ProblemWriter problems,
+            MeterRegistry meters,
+            CurrentSettings settings) {
         this.busyPage = settings.derive(LoadShedding::writeBusyPage);
         this.load = load;
         this.problems = problems;
@@ -91,8 +94,8 @@ public class LoadShedding implements WebFilter {
     }
 
     /// Whether a request that does not pass this filter has to be refused now. A shared answer is
-    /// refused only to a poll: it costs little more than a refusal, and its calls have a budget. A
-    /// request beyond that budget is routed, and then passes this filter.
+    /// refused only to a poll: it costs little more than a refusal, and its calls have a quota. A
+    /// request beyond that quota is routed, and then passes this filter.
     public boolean sheds(HttpMethod method, String path, HttpHeaders headers) {
         return sheds(priorityOf(method, path, headers));
     }

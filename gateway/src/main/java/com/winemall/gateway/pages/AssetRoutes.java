@@ -40,7 +40,8 @@ final class AssetRoutes implements NettyRouteProvider {
     private Publisher<Void> send(HttpServerRequest request, HttpServerResponse response) {
         var asset = Objects.requireNonNull(find(request));
         boolean isGzipped =
-                Content.takesGzip(request.requestHeaders().get(HttpHeaderNames.ACCEPT_ENCODING));
+                CompressedBody.takesGzip(
+                        request.requestHeaders().get(HttpHeaderNames.ACCEPT_ENCODING));
         var body = Unpooled.wrappedBuffer(isGzipped ? asset.gzipped() : asset.plain());
         if (isGzipped) {
             response.header(HttpHeaderNames.CONTENT_ENCODING, "gzip");

@@ -48,7 +48,7 @@ final class Bundle {
     private static final int COMPRESSED_MAX = 100;
 
     /// A document that is written again with the same text is not compressed again.
-    private final Cache<Variant, Content> compressed =
+    private final Cache<Variant, CompressedBody> compressed =
             Caffeine.newBuilder().maximumSize(COMPRESSED_MAX).executor(Runnable::run).build();
 
     /// The HTML documents, keyed by entry point and language.
@@ -71,7 +71,9 @@ final class Bundle {
                 var type = MediaTypeFactory.getMediaType(asset).orElse(MediaType.APPLICATION_JSON);
                 assets.put(
                         asset,
-                        Asset.of(type.toString(), new Content(read(files, "assets/" + asset))));
+                        Asset.of(
+                                type.toString(),
+                                new CompressedBody(read(files, "assets/" + asset))));
             }
             Map<Language, String> translated = new HashMap<>();
             textsOf(outputs, entryPoint)
@@ -87,7 +89,7 @@ final class Bundle {
                     .values()
                     .forEach(path -> entryPoints.put(path, entryPoint));
         }
-        var licences = new Content(read(files, "assets/" + LICENCES));
+        var licences = new CompressedBody(read(files, "assets/" + LICENCES));
         assets.put(LICENCES, Asset.of("text/plain;charset=UTF-8", licences));
     }
 
@@ -96,13 +98,13 @@ final class Bundle {
         return entryPoints;
     }
 
-    /// @param head the title and what else describes the page; see [Head]
-    Content document(String entryPoint, ShopView shop, String head, Language language) {
+    /// @param head the title and what else describes the page; see [HtmlHead]
+    CompressedBody document(String entryPoint, ShopView shop, String head, Language language) {
         var translated = Objects.requireNonNull(documents.get(entryPoint));
         var document = Objects.requireNonNull(translated.get(language));
         return compressed.get(
                 new Variant(document, shop, head),
-                variant -> new Content(variant.html().getBytes(UTF_8)));
+                variant -> new CompressedBody(variant.html().getBytes(UTF_8)));
     }
 
     @Nullable Asset asset(String name) {
@@ -179,7 +181,7 @@ final class Bundle {
     /// @param type its media type
     record Asset(String type, ByteBuffer plain, ByteBuffer gzipped) {
 
-        static Asset of(String type, Content content) {
+        static Asset of(String type, CompressedBody content) {
             return new Asset(type, direct(content.bytes(false)), direct(content.bytes(true)));
         }
 

@@ -38,19 +38,19 @@ class CrawlerRoutes {
 
     private final Supplier<Mono<List<String>>> paths;
 
-    CrawlerRoutes(Heads heads, Catalogue catalogue, CurrentSettings settings) {
+    CrawlerRoutes(HtmlHeads heads, CatalogueClient catalogue, CurrentSettings settings) {
         var pages = Flux.fromIterable(heads.listed()).filter(path -> !path.contains("{"));
         var wines =
                 catalogue
                         .wines()
-                        .filter(Heads::isForSale)
-                        .map(wine -> Heads.WINE.replace("{id}", wine.path("id").asString()));
+                        .filter(HtmlHeads::isForSale)
+                        .map(wine -> HtmlHeads.WINE.replace("{id}", wine.path("id").asString()));
         var releases =
                 catalogue
                         .releases()
                         .filter(release -> !release.path("status").asString().equals("CLOSED"))
                         .map(release ->
-                                Heads.RELEASE.replace("{id}", release.path("id").asString()));
+                                HtmlHeads.RELEASE.replace("{id}", release.path("id").asString()));
         // A change of the settings may hide the wines, so it starts a new cache.
         this.paths =
                 settings.derive(_ ->
@@ -88,11 +88,11 @@ class CrawlerRoutes {
 
                         Sitemap: %s
                         """
-                                .formatted(Heads.absolute(request, "/sitemap.xml")));
+                                .formatted(HtmlHeads.absolute(request, "/sitemap.xml")));
     }
 
     private Mono<ServerResponse> sitemap(ServerRequest request) {
-        var shop = HtmlUtils.htmlEscape(Heads.absolute(request, "").toString(), "UTF-8");
+        var shop = HtmlUtils.htmlEscape(HtmlHeads.absolute(request, "").toString(), "UTF-8");
         return paths.get()
                 .map(all ->
                         all.stream()
@@ -108,7 +108,8 @@ class CrawlerRoutes {
                                         %s</urlset>
                                         """
                                                 .formatted(urls)))
-                // Catalogue has logged the cause. An incomplete sitemap is not sent, because search
+                // CatalogueClient has logged the cause. An incomplete sitemap is not sent, because
+                // search
                 // engines might drop the missing pages.
                 .onErrorResume(_ ->
                         ServerResponse.status(HttpStatus.SERVICE_UNAVAILABLE)

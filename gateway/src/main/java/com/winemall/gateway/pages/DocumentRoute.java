@@ -1,9 +1,9 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.contracts.Language;
-import com.winemall.gateway.authentication.Identities;
-import com.winemall.gateway.server.DirectExchange;
+import com.winemall.gateway.authentication.Authenticator;
 import com.winemall.gateway.server.DirectRoute;
+import com.winemall.gateway.server.NettyExchange;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Answers the address of each page with one of the [Documents].
+/// Answers the address of each page with one of the [HtmlDocuments].
 @Component
 class DocumentRoute implements DirectRoute {
 
@@ -28,14 +28,14 @@ class DocumentRoute implements DirectRoute {
     /// The paths that end with a variable, by what comes before it.
     private final Map<String, String> byParent = new HashMap<>();
 
-    private final Documents documents;
+    private final HtmlDocuments documents;
     private final CurrentSettings settings;
-    private final Identities identities;
+    private final Authenticator authenticator;
 
-    DocumentRoute(Documents documents, Identities identities, CurrentSettings settings) {
+    DocumentRoute(HtmlDocuments documents, Authenticator authenticator, CurrentSettings settings) {
         this.settings = settings;
         this.documents = documents;
-        this.identities = identities;
+        this.authenticator = authenticator;
         for (var page : documents.pages()) {
             if (parentOf(page).contains("{")) {
                 throw new IllegalStateException("only the last segment may be a variable: " + page);
@@ -62,9 +62,9 @@ class DocumentRoute implements DirectRoute {
     }
 
     @Override
-    public Mono<Void> answer(DirectExchange exchange) {
+    public Mono<Void> answer(NettyExchange exchange) {
         var address = addressOf(exchange.origin(), exchange.path(), languageIn(exchange.query()));
-        return identities
+        return authenticator
                 .memberOf(Preloads.existFor(address.page()) ? exchange.accessCookie() : null)
                 .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
                 .flatMap(document ->

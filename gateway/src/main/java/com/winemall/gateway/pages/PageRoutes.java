@@ -58,7 +58,7 @@ class PageRoutes {
     }
 
     @Bean
-    RouterFunction<ServerResponse> pages(Documents documents) {
+    RouterFunction<ServerResponse> pages(HtmlDocuments documents) {
         var reading = methods(HttpMethod.GET, HttpMethod.HEAD);
         return RouterFunctions.route()
                 .route(
@@ -85,7 +85,7 @@ class PageRoutes {
     }
 
     private static Mono<ServerResponse> notFound(
-            ServerRequest request, Documents documents, String entryPoint) {
+            ServerRequest request, HtmlDocuments documents, String entryPoint) {
         var asked = request.headers().asHttpHeaders();
         var document = documents.notFound(entryPoint, asked);
         var headers = new HttpHeaders();

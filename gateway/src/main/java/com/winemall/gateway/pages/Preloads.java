@@ -1,7 +1,7 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.gateway.routing.ServiceCalls;
-import com.winemall.gateway.shared.SharedAnswers;
+import com.winemall.gateway.shared.MicroCache;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
@@ -30,17 +30,17 @@ class Preloads {
     /// has the stores because a winner chooses one right after the click, when the shop is busiest.
     private static final Map<String, List<String>> PATHS =
             Map.ofEntries(
-                    page(Heads.RELEASE, RELEASES + "{id}", CLOSURE, "/api/fulfilment", STORES),
+                    page(HtmlHeads.RELEASE, RELEASES + "{id}", CLOSURE, "/api/fulfilment", STORES),
                     page("/coupons", CLOSURE, "/api/coupon-campaigns?size=100"),
                     page("/login", CLOSURE, "/api/login-providers"),
                     page("/join", CLOSURE, "/api/login-providers"),
                     page("/orders/{id}", CLOSURE, STORES));
 
-    private final SharedAnswers shared;
+    private final MicroCache cache;
     private final Clock clock;
 
-    Preloads(SharedAnswers shared, Clock clock) {
-        this.shared = shared;
+    Preloads(MicroCache cache, Clock clock) {
+        this.cache = cache;
         this.clock = clock;
     }
 
@@ -53,10 +53,10 @@ class Preloads {
     }
 
     /// Returns a script element for the document's head, or no tags if the page has no preloads.
-    Mono<Tags> html(PageAddress address, @Nullable Jwt member) {
+    Mono<HeadFragment> html(PageAddress address, @Nullable Jwt member) {
         var paths = PATHS.get(address.page());
         if (paths == null) {
-            return Mono.just(new Tags("", true));
+            return Mono.just(new HeadFragment("", true));
         }
         Set<String> missing = ConcurrentHashMap.newKeySet();
         return Flux.fromIterable(paths)
@@ -67,23 +67,24 @@ class Preloads {
                                         .flatMap(wine -> read(wine, member, missing))
                                         .startWith(answer)
                                 : Flux.just(answer))
-                .take(Catalogue.TIMEOUT)
+                .take(CatalogueClient.TIMEOUT)
                 .doOnNext(answer -> missing.remove(answer.path()))
                 .collectSortedList(Comparator.comparing(Answer::path))
-                .map(answers -> new Tags(element(answers), missing.isEmpty()));
+                .map(answers -> new HeadFragment(element(answers), missing.isEmpty()));
     }
 
     private static Flux<String> winesOf(Answer release) {
-        return Flux.fromIterable(Catalogue.itemsOf(JsonMapper.shared().readTree(release.body())))
+        return Flux.fromIterable(
+                        CatalogueClient.itemsOf(JsonMapper.shared().readTree(release.body())))
                 .map(item -> "/api/products/" + item.path("productId").asString(""));
     }
 
     /// @param missing gets the path, unless the visitor may not read it
     private Flux<Answer> read(String path, @Nullable Jwt member, Set<String> missing) {
-        if (shared.has(path, member)) {
+        if (cache.has(path, member)) {
             missing.add(path);
         }
-        return shared.getRecent(path, member)
+        return cache.getRecent(path, member)
                 .filter(ServiceCalls.Response::isOk)
                 .map(answer -> new Answer(path, answer.body()))
                 .onErrorComplete()

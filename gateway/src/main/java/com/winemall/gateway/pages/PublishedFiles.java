@@ -3,8 +3,8 @@ package com.winemall.gateway.pages;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.gateway.ratelimit.Budget;
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quota;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
@@ -42,11 +42,11 @@ class PublishedFiles {
     private final Cache<String, Mono<?>> recentCalls =
             Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(FAILURE_KEPT_FOR).build();
 
-    private final Budget running;
+    private final Quota running;
     private final ServiceCalls calls;
 
-    PublishedFiles(ServiceCalls calls, Budgets budgets) {
-        this.running = budgets.create("file-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
+    PublishedFiles(ServiceCalls calls, Quotas quotas) {
+        this.running = quotas.create("file-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
         this.calls = calls;
     }
 
@@ -72,7 +72,7 @@ class PublishedFiles {
                                 .cast(type));
     }
 
-    private <T> Mono<T> read(String path, Class<T> type, Budget.Lease lease) {
+    private <T> Mono<T> read(String path, Class<T> type, Quota.Lease lease) {
         return calls.get(OWNER, path, Map.of())
                 .doOnTerminate(lease::close)
                 .onErrorMap(cause ->

@@ -25,10 +25,10 @@ class WinePictureRoute {
 
     private static final CacheControl FOR_A_WHILE = CacheControl.maxAge(Duration.ofMinutes(10));
 
-    private final Heads heads;
-    private final Catalogue catalogue;
+    private final HtmlHeads heads;
+    private final CatalogueClient catalogue;
 
-    WinePictureRoute(Heads heads, Catalogue catalogue) {
+    WinePictureRoute(HtmlHeads heads, CatalogueClient catalogue) {
         this.heads = heads;
         this.catalogue = catalogue;
     }
@@ -38,19 +38,20 @@ class WinePictureRoute {
     @Order(0)
     RouterFunction<ServerResponse> winePictures() {
         return RouterFunctions.route(
-                methods(HttpMethod.GET, HttpMethod.HEAD).and(path(Heads.WINE + "/picture")),
+                methods(HttpMethod.GET, HttpMethod.HEAD).and(path(HtmlHeads.WINE + "/picture")),
                 this::redirect);
     }
 
     private Mono<ServerResponse> redirect(ServerRequest request) {
         var picture =
                 heads.isOpenToAll()
-                        ? catalogue.wine(request.pathVariable("id")).map(Heads::picture)
+                        ? catalogue.wine(request.pathVariable("id")).map(HtmlHeads::picture)
                         : Mono.<String>empty();
-        // Catalogue has logged the cause of an error. No cache may keep the substitute for it.
-        return picture.defaultIfEmpty(Heads.ANY_BOTTLE)
+        // CatalogueClient has logged the cause of an error. No cache may keep the substitute for
+        // it.
+        return picture.defaultIfEmpty(HtmlHeads.ANY_BOTTLE)
                 .flatMap(path -> redirectTo(path, FOR_A_WHILE))
-                .onErrorResume(_ -> redirectTo(Heads.ANY_BOTTLE, CacheControl.noStore()));
+                .onErrorResume(_ -> redirectTo(HtmlHeads.ANY_BOTTLE, CacheControl.noStore()));
     }
 
     private static Mono<ServerResponse> redirectTo(String path, CacheControl caching) {

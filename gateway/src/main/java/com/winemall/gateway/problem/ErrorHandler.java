@@ -1,6 +1,6 @@
 package com.winemall.gateway.problem;
 
-import com.winemall.gateway.ratelimit.OverBudget;
+import com.winemall.gateway.ratelimit.QuotaExceeded;
 import com.winemall.gateway.tracing.RequestTrace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,7 @@ class ErrorHandler implements ErrorWebExceptionHandler {
         if (exchange.getResponse().isCommitted()) {
             return Mono.error(failure);
         }
-        if (failure instanceof OverBudget refusal) {
+        if (failure instanceof QuotaExceeded refusal) {
             return refusal.isOwnShare()
                     ? problems.tooManyRequests(exchange, ProblemWriter.RETRY_AFTER)
                     : problems.unavailable(exchange);

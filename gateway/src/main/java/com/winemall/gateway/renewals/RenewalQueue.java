@@ -1,6 +1,6 @@
 package com.winemall.gateway.renewals;
 
-import com.winemall.gateway.ratelimit.Budget;
+import com.winemall.gateway.ratelimit.Quota;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
@@ -67,7 +67,7 @@ class RenewalQueue {
     /// @param place is closed when the queue has finished with the renewal, even if its client has
     ///   left earlier
     /// @return completes without a reply if user-service does not answer in time
-    CompletableFuture<Optional<Reply>> add(String token, boolean https, Budget.Lease place) {
+    CompletableFuture<Optional<Reply>> add(String token, boolean https, Quota.Lease place) {
         var waiting =
                 new Waiting(token, https, System.nanoTime(), place, new CompletableFuture<>());
         queue.add(waiting);
@@ -151,7 +151,7 @@ class RenewalQueue {
             String token,
             boolean https,
             long sinceNanos,
-            Budget.Lease place,
+            Quota.Lease place,
             CompletableFuture<Optional<Reply>> reply) {
 
         Duration waited() {

@@ -5,14 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.gateway.authentication.Identity;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
-import com.winemall.gateway.ratelimit.Budget;
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quota;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import com.winemall.gateway.ratelimit.RateLimiter.Permit;
 import com.winemall.gateway.renewals.RenewalQueue.Reply;
-import com.winemall.gateway.server.DirectExchange;
 import com.winemall.gateway.server.DirectRoute;
+import com.winemall.gateway.server.NettyExchange;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -34,13 +34,13 @@ class RenewalRoute implements DirectRoute {
     private final ProblemWriter problems;
     private final RenewalQueue queue;
     private final RateLimiter limits;
-    private final Budget places;
+    private final Quota places;
 
-    RenewalRoute(ProblemWriter problems, RenewalQueue queue, RateLimiter limits, Budgets budgets) {
+    RenewalRoute(ProblemWriter problems, RenewalQueue queue, RateLimiter limits, Quotas quotas) {
         this.problems = problems;
         this.queue = queue;
         this.limits = limits;
-        this.places = budgets.create("renewals", WAITING_MAX, WAITING_PER_ADDRESS);
+        this.places = quotas.create("renewals", WAITING_MAX, WAITING_PER_ADDRESS);
     }
 
     @Override
@@ -56,7 +56,7 @@ class RenewalRoute implements DirectRoute {
     /// The ordinary rate limit applies and not that of passwords, because a refresh token cannot be
     /// guessed, and many customers share the address of their mobile carrier.
     @Override
-    public Mono<Void> answer(DirectExchange exchange) {
+    public Mono<Void> answer(NettyExchange exchange) {
         var client = new Client(null, exchange.address());
         if (limits.acquireRenewal(client) instanceof Permit.Later(var delay)) {
             return exchange.tooManyRequests(delay);
@@ -74,7 +74,7 @@ class RenewalRoute implements DirectRoute {
                         reply.map(it -> send(it, exchange)).orElseGet(exchange::unavailable));
     }
 
-    private Mono<Void> send(Reply reply, DirectExchange exchange) {
+    private Mono<Void> send(Reply reply, NettyExchange exchange) {
         if (reply.status() == GatewayProblem.UNAUTHENTICATED.status()) {
             problems.refusedInBatch(PATH, exchange.address());
         }

@@ -2,7 +2,7 @@ package com.winemall.gateway.routing;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
@@ -52,8 +52,8 @@ public class LoadBalancer {
     /// between two services would always reach the same instance of each.
     private final Map<Upstream, AtomicInteger> calls = new ConcurrentHashMap<>();
 
-    LoadBalancer(ServiceInstances instances, CircuitBreakerRegistry breakers, Budgets budgets) {
-        this.hasShares = budgets.hasShares();
+    LoadBalancer(ServiceInstances instances, CircuitBreakerRegistry breakers, Quotas quotas) {
+        this.hasShares = quotas.hasShares();
         this.instances = instances;
         this.breakers = breakers;
     }

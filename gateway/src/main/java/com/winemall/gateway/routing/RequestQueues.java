@@ -1,6 +1,6 @@
 package com.winemall.gateway.routing;
 
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,8 +41,8 @@ class RequestQueues {
     private final boolean hasShares;
     private final MeterRegistry meters;
 
-    RequestQueues(RoutingSettings settings, Budgets budgets, MeterRegistry meters) {
-        this.hasShares = budgets.hasShares();
+    RequestQueues(RoutingSettings settings, Quotas quotas, MeterRegistry meters) {
+        this.hasShares = quotas.hasShares();
         this.limits = settings.requestsAtOnceMax();
         this.meters = meters;
     }

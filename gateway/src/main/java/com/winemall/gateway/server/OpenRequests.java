@@ -1,7 +1,7 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.ratelimit.Budget;
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quota;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import java.util.function.Supplier;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
@@ -32,12 +32,12 @@ class OpenRequests implements WebFilter {
     /// A shorter response fits into the socket's buffer, so the gateway does not have to keep it.
     private static final int LONG_RESPONSE_BYTES = 32 * 1024;
 
-    private final Budget requests;
-    private final Budget longResponses;
+    private final Quota requests;
+    private final Quota longResponses;
 
-    OpenRequests(Budgets budgets) {
-        this.requests = budgets.create("open-requests", REQUESTS_MAX, PER_ADDRESS_MAX);
-        this.longResponses = budgets.create("long-responses", 96 * MB, 12 * MB);
+    OpenRequests(Quotas quotas) {
+        this.requests = quotas.create("open-requests", REQUESTS_MAX, PER_ADDRESS_MAX);
+        this.longResponses = quotas.create("long-responses", 96 * MB, 12 * MB);
     }
 
     @Override
@@ -60,7 +60,7 @@ class OpenRequests implements WebFilter {
                 ? Mono.using(
                         () -> longResponses.take(client, length),
                         _ -> sending.get(),
-                        Budget.Lease::close)
+                        Quota.Lease::close)
                 : Mono.defer(sending);
     }
 

@@ -3,9 +3,9 @@ package com.winemall.gateway.server;
 import com.winemall.gateway.authentication.AccessToken;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
-import com.winemall.gateway.ratelimit.Budget;
-import com.winemall.gateway.ratelimit.Budgets;
-import com.winemall.gateway.ratelimit.OverBudget;
+import com.winemall.gateway.ratelimit.Quota;
+import com.winemall.gateway.ratelimit.QuotaExceeded;
+import com.winemall.gateway.ratelimit.Quotas;
 import io.netty.channel.ChannelException;
 import java.time.Duration;
 import java.util.Locale;
@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 /// Reads a request's body, up to a size, before a service is called: a slow client costs no
 /// connection to the service and does not open its circuit breaker.
 ///
-/// Short bodies, long bodies and files each have a budget. Entries, orders and payments are short,
+/// Short bodies, long bodies and files each have a quota. Entries, orders and payments are short,
 /// so long bodies cannot take their room.
 @Component
 public class RequestBodyFilter implements GlobalFilter, Ordered {
@@ -47,14 +47,14 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     private static final Set<String> FILE_TYPES = Set.of("application/octet-stream", "text/csv");
 
     private final ProblemWriter problems;
-    private final Budget shortBodies;
-    private final Budget longBodies;
-    private final Budget files;
+    private final Quota shortBodies;
+    private final Quota longBodies;
+    private final Quota files;
 
-    RequestBodyFilter(ProblemWriter problems, Budgets budgets) {
-        this.shortBodies = budgets.create("short-bodies", 32 * MB, 2 * MB, MB);
-        this.longBodies = budgets.create("long-bodies", 24 * MB, 3 * MB, MB);
-        this.files = budgets.create("files", 48 * MB, 32 * MB);
+    RequestBodyFilter(ProblemWriter problems, Quotas quotas) {
+        this.shortBodies = quotas.create("short-bodies", 32 * MB, 2 * MB, MB);
+        this.longBodies = quotas.create("long-bodies", 24 * MB, 3 * MB, MB);
+        this.files = quotas.create("files", 48 * MB, 32 * MB);
         this.problems = problems;
     }
 
@@ -69,7 +69,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     }
 
     /// Reads the body and passes it on. If the body is too large or incomplete, it responds with a
-    /// problem document instead. The result fails with [OverBudget] if there is no room for it.
+    /// problem document instead. The result fails with [QuotaExceeded] if there is no room for it.
     ///
     /// @param then is given the body, and an exchange from which it can be read again
     public Mono<Void> read(
@@ -84,7 +84,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
             return then.apply(exchange, new byte[0]);
         }
         var client = AccessToken.clientOf(exchange);
-        var body = new HeldBody(limit, bytes -> budgetFor(bytes, limit).take(client, bytes));
+        var body = new BufferedBody(limit, bytes -> quotaFor(bytes, limit).take(client, bytes));
         // A client that is slow to read its response does not keep the body in memory.
         exchange.getResponse().beforeCommit(() -> Mono.fromRunnable(body::close));
         return body.read(exchange.getRequest().getBody(), Math.clamp(length, 0, limit), TIMEOUT)
@@ -94,7 +94,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
                 .doFinally(_ -> body.close());
     }
 
-    private Budget budgetFor(int bytes, int limit) {
+    private Quota quotaFor(int bytes, int limit) {
         if (limit == FILE_BYTES_MAX) {
             return files;
         }
@@ -115,7 +115,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     private Mono<Void> refuse(ServerWebExchange exchange, Throwable failure, int limit) {
         return switch (failure) {
             case DataBufferLimitException _ -> tooLarge(exchange, limit);
-            case OverBudget _ -> Mono.error(failure);
+            case QuotaExceeded _ -> Mono.error(failure);
             case ChannelException _, TimeoutException _ ->
                     problems.write(
                             exchange, GatewayProblem.REQUEST_TIMEOUT, "The body did not arrive");
@@ -132,15 +132,15 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
                 "The body may have at most " + limit + " bytes");
     }
 
-    private static ServerWebExchange withBody(ServerWebExchange exchange, HeldBody body) {
+    private static ServerWebExchange withBody(ServerWebExchange exchange, BufferedBody body) {
         return exchange.mutate().request(new CompleteRequest(exchange.getRequest(), body)).build();
     }
 
     private static final class CompleteRequest extends ServerHttpRequestDecorator {
 
-        private final HeldBody body;
+        private final BufferedBody body;
 
-        CompleteRequest(ServerHttpRequest request, HeldBody body) {
+        CompleteRequest(ServerHttpRequest request, BufferedBody body) {
             super(request);
             this.body = body;
         }

@@ -7,7 +7,7 @@ import static com.winemall.gateway.routing.UpstreamService.ORDER_SERVICE;
 import static com.winemall.gateway.routing.UpstreamService.PRODUCT_SERVICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.ratelimit.Budgets;
+import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -29,7 +29,7 @@ class RequestQueuesTest {
     private final RequestQueues queues =
             new RequestQueues(
                     new RoutingSettings(null, Map.of(ORDINARY, 2, PAYMENT, 2), null),
-                    new Budgets(new Budgets.Settings(true), meters),
+                    new Quotas(new Quotas.Settings(true), meters),
                     meters);
     private int addresses;
 

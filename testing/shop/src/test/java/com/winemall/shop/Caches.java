@@ -3,7 +3,7 @@ package com.winemall.shop;
 import static com.winemall.shop.Shop.eventually;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.winemall.gateway.shared.SharedAnswers;
+import com.winemall.gateway.shared.MicroCache;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
@@ -21,7 +21,7 @@ public final class Caches {
         this.services = services;
         this.gateway =
                 services.stream()
-                        .filter(it -> it.getBeanNamesForType(SharedAnswers.class).length > 0)
+                        .filter(it -> it.getBeanNamesForType(MicroCache.class).length > 0)
                         .findFirst()
                         .orElseThrow();
     }
@@ -32,8 +32,8 @@ public final class Caches {
         var settings = (Lifecycle) gateway.getBean(CurrentSettings.class);
         settings.stop();
         settings.start();
-        invalidate(gateway.getBean(SharedAnswers.class), "answers", "recent");
-        invalidate(gateway.getBean("documents"), "written");
+        invalidate(gateway.getBean(MicroCache.class), "answers", "recent");
+        invalidate(gateway.getBean("htmlDocuments"), "written");
     }
 
     /// Waits until all services use the settings that were saved last.
