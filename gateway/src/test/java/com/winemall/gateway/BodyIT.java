@@ -12,6 +12,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @GatewayTest
@@ -176,6 +178,18 @@ class BodyIT {
             var answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(answer).startsWith("HTTP/1.1 400 ");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"/api/products/%zz", "/api/products#top", "ftp://localhost/api/products"})
+    void a_target_that_filters_and_routes_could_read_differently_is_refused(String target)
+            throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            write(socket, "GET " + target + " HTTP/1.1", "Host: localhost");
+
+            assertThat(statusLine(socket)).startsWith("HTTP/1.1 400 ");
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// The rules for all requests also hold for those that skip Spring's filters.
@@ -94,6 +95,18 @@ class DirectRoutesIT {
         IntStream.range(0, 91).forEach(i -> request.header("X-" + i, "1"));
 
         assertThat(client.send(request).code()).isEqualTo("INVALID_REQUEST");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/basket", "/api/closure", "/api/products", "/api/shop", "/nothing"})
+    void each_kind_of_route_is_behind_the_same_filters(String path) {
+        var client = Client.of(port);
+        var foreign = client.to(path).headers(OWN_PAGE).header("Origin", "https://other.example");
+        var large = client.to(path).headers(OWN_PAGE).header("X-Note", "x".repeat(8_000));
+
+        assertThat(client.send(foreign).code()).isEqualTo("FORBIDDEN");
+        assertThat(client.send(large).code()).isEqualTo("INVALID_REQUEST");
+        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, path))).isEqualTo(400);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package com.winemall.gateway.authentication;
 
+import com.winemall.gateway.server.NettyExchange;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -24,7 +25,7 @@ public final class AccessCookie {
 
     private AccessCookie() {}
 
-    public static String name(boolean isHttps) {
+    private static String name(boolean isHttps) {
         return isHttps ? HTTPS_ACCESS : HTTP_ACCESS;
     }
 
@@ -32,6 +33,11 @@ public final class AccessCookie {
         var name = name("https".equals(request.getURI().getScheme()));
         var cookie = request.getCookies().getFirst(name);
         return cookie == null ? null : cookie.getValue();
+    }
+
+    /// Returns the access token in the cookie, which is not verified yet.
+    public static @Nullable String of(NettyExchange exchange) {
+        return exchange.cookie(name(exchange.isHttps()));
     }
 
     /// Whether the request logs in or out, or refreshes the session.
@@ -44,9 +50,16 @@ public final class AccessCookie {
         return isSameOrigin(request.getMethod(), headers, headers.getFirst(HttpHeaders.HOST));
     }
 
+    /// Whether the cookies of this request may be used.
+    public static boolean isSameOrigin(NettyExchange exchange) {
+        var origin = exchange.origin();
+        return isSameOrigin(
+                exchange.method(), exchange.headers(), origin.substring(origin.indexOf("//") + 2));
+    }
+
     /// Browsers attach cookies to requests that other sites start. Requests that change something,
     /// and WebSockets, are therefore accepted from our own pages only.
-    public static boolean isSameOrigin(
+    private static boolean isSameOrigin(
             HttpMethod method, HttpHeaders headers, @Nullable String host) {
         if (method.equals(HttpMethod.GET) && headers.getUpgrade() == null) {
             return true;

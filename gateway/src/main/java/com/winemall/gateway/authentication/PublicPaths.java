@@ -51,9 +51,11 @@ public final class PublicPaths {
     private PublicPaths() {}
 
     public static boolean include(ServerHttpRequest request) {
-        var path = request.getPath().pathWithinApplication();
-        var method = request.getMethod();
-        if (matches(ANY_METHOD, path) || isUnsubscribeLink(request)) {
+        return include(request.getMethod(), request.getPath().pathWithinApplication());
+    }
+
+    public static boolean include(HttpMethod method, PathContainer path) {
+        if (matches(ANY_METHOD, path) || isUnsubscribeLink(path)) {
             return true;
         }
         if (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) {
@@ -63,8 +65,8 @@ public final class PublicPaths {
     }
 
     /// Whether the request follows a link in a mail, whose token is all that authorizes it.
-    public static boolean isUnsubscribeLink(ServerHttpRequest request) {
-        return matches(UNSUBSCRIBE_LINKS, request.getPath().pathWithinApplication());
+    public static boolean isUnsubscribeLink(PathContainer path) {
+        return matches(UNSUBSCRIBE_LINKS, path);
     }
 
     static boolean isPhoto(ServerHttpRequest request) {

@@ -3,6 +3,7 @@ package com.winemall.gateway.overload;
 import com.winemall.gateway.ratelimit.Quota;
 import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import com.winemall.gateway.server.NettyExchange;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -10,9 +11,9 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
-import org.springframework.web.server.ServerWebExchange;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -74,14 +75,14 @@ public class LoadMonitor implements SmartLifecycle {
 
     /// Counts a request only until its response begins, so that a client that reads slowly does not
     /// count as load.
-    Mono<Void> countRequest(Mono<Void> serving, ServerWebExchange exchange) {
+    Mono<Void> countRequest(NettyExchange exchange, Supplier<Mono<Void>> serving) {
         return Mono.defer(() -> {
-            var counted = requests.tryTake(Client.of(exchange.getRequest(), null));
+            var counted = requests.tryTake(new Client(null, exchange.address()));
             if (counted == null) {
-                return serving;
+                return serving.get();
             }
-            exchange.getResponse().beforeCommit(() -> Mono.fromRunnable(counted::close));
-            return serving.doFinally(_ -> counted.close());
+            exchange.beforeResponse(_ -> counted.close());
+            return Mono.defer(serving).doFinally(_ -> counted.close());
         });
     }
 

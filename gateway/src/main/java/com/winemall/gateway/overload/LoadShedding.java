@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.web.util.HtmlUtils.htmlEscape;
 
 import com.winemall.gateway.authentication.PublicPaths;
-import com.winemall.gateway.problem.ProblemWriter;
+import com.winemall.gateway.server.NettyExchange;
+import com.winemall.gateway.server.RequestFilter;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
@@ -17,24 +18,19 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.stereotype.Component;
-import org.springframework.web.server.ServerWebExchange;
-import org.springframework.web.server.WebFilter;
-import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
 /// Refuses requests of a low [Priority] while the gateway is overloaded. That happens before a
 /// route is looked for, a token is verified or Redis is asked, so a refusal is cheap.
 @Component
-@Order(Ordered.HIGHEST_PRECEDENCE + 3)
-public class LoadShedding implements WebFilter {
+@Order(3)
+class LoadShedding implements RequestFilter {
 
     /// This is the lowest urgency in the header `Priority` (RFC 9218). Pages send it when they
     /// poll.
@@ -54,18 +50,12 @@ public class LoadShedding implements WebFilter {
     private final Supplier<byte[]> busyPage;
 
     private final LoadMonitor load;
-    private final ProblemWriter problems;
     private final Map<Priority, Counter> shed = new EnumMap<>(Priority.class);
     private final AtomicInteger documents = new AtomicInteger();
 
-    LoadShedding(
-            LoadMonitor load,
-            ProblemWriter problems,
-            MeterRegistry meters,
-            CurrentSettings settings) {
+    LoadShedding(LoadMonitor load, MeterRegistry meters, CurrentSettings settings) {
         this.busyPage = settings.derive(LoadShedding::writeBusyPage);
         this.load = load;
-        this.problems = problems;
         for (var priority : List.of(Priority.WATCHING, Priority.BROWSING)) {
             shed.put(
                     priority,
@@ -77,51 +67,27 @@ public class LoadShedding implements WebFilter {
     }
 
     @Override
-    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        var request = exchange.getRequest();
-        if (!sheds(priorityOf(request))) {
-            return isReading(request)
-                    ? load.countRequest(chain.filter(exchange), exchange)
-                    : chain.filter(exchange);
-        }
-        if (!isForDocument(request.getHeaders())) {
-            return problems.unavailable(exchange);
-        }
-        var response = exchange.getResponse();
-        response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
-        return response.writeWith(
-                Mono.just(response.bufferFactory().wrap(busyPage(response.getHeaders()))));
-    }
-
-    /// Whether a request that does not pass this filter has to be refused now. A shared answer is
-    /// refused only to a poll: it costs little more than a refusal, and its calls have a quota. A
-    /// request beyond that quota is routed, and then passes this filter.
-    public boolean sheds(HttpMethod method, String path, HttpHeaders headers) {
-        return sheds(priorityOf(method, path, headers));
-    }
-
-    private boolean sheds(Priority priority) {
+    public Mono<Void> filter(NettyExchange exchange, Chain next) {
+        var priority = priorityOf(exchange);
         if (load.admits(priority)) {
-            return false;
+            return countsAsLoad(exchange)
+                    ? load.countRequest(exchange, () -> next.filter(exchange))
+                    : next.filter(exchange);
         }
         Objects.requireNonNull(shed.get(priority)).increment();
-        return true;
+        return isForDocument(exchange.headers())
+                ? exchange.send(
+                        HttpStatus.SERVICE_UNAVAILABLE.value(),
+                        busyPage(exchange.responseHeaders()))
+                : exchange.unavailable();
     }
 
-    private static Priority priorityOf(ServerHttpRequest request) {
-        var path = request.getPath().value();
-        var priority = priorityOf(request.getMethod(), path, request.getHeaders());
-        boolean isForCatalogue =
-                request.getMethod().equals(HttpMethod.GET)
-                        && path.startsWith("/api/")
-                        && PublicPaths.include(request);
-        return priority == Priority.BUYING && isForCatalogue ? Priority.BROWSING : priority;
-    }
-
-    private static Priority priorityOf(HttpMethod method, String path, HttpHeaders headers) {
-        if (!method.equals(HttpMethod.GET)) {
+    private static Priority priorityOf(NettyExchange exchange) {
+        if (!exchange.method().equals(HttpMethod.GET)) {
             return Priority.BUYING;
         }
+        var headers = exchange.headers();
+        var path = exchange.path();
         if (BACKGROUND.equals(headers.getFirst("Priority")) || path.equals(VISITORS_CONNECTION)) {
             return Priority.WATCHING;
         }
@@ -129,14 +95,26 @@ public class LoadShedding implements WebFilter {
         if (path.startsWith("/orders/") || path.startsWith("/pay/")) {
             return Priority.BUYING;
         }
-        return isUpgrade(headers) || isForDocument(headers) ? Priority.BROWSING : Priority.BUYING;
+        return isUpgrade(headers) || isForDocument(headers) || callsTheCatalogue(exchange)
+                ? Priority.BROWSING
+                : Priority.BUYING;
+    }
+
+    /// A response from the micro-cache costs little more than a refusal, and its calls have a
+    /// quota. A request beyond that quota comes here again, without its direct route.
+    private static boolean callsTheCatalogue(NettyExchange exchange) {
+        return exchange.directRoute() == null
+                && exchange.path().startsWith("/api/")
+                && PublicPaths.include(HttpMethod.GET, exchange.parsedPath());
     }
 
     /// Only GET requests without a body count as load. A client could announce a body and never
-    /// send it, and so fake an overload.
-    private static boolean isReading(ServerHttpRequest request) {
-        var headers = request.getHeaders();
-        return request.getMethod().equals(HttpMethod.GET)
+    /// send it, and so fake an overload. Direct requests share their calls to services, so they do
+    /// not pile up there.
+    private static boolean countsAsLoad(NettyExchange exchange) {
+        var headers = exchange.headers();
+        return exchange.directRoute() == null
+                && exchange.method().equals(HttpMethod.GET)
                 && !isUpgrade(headers)
                 && headers.getContentLength() <= 0
                 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
@@ -146,25 +124,23 @@ public class LoadShedding implements WebFilter {
         return headers.getUpgrade() != null;
     }
 
-    public static boolean isForDocument(HttpHeaders headers) {
+    private static boolean isForDocument(HttpHeaders headers) {
         var accepted = headers.getFirst(HttpHeaders.ACCEPT);
         return accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE);
     }
 
     /// Sets the headers of the busy page, and returns its body. Browsers ignore `Retry-After`, but
     /// obey `Refresh`.
-    public byte[] busyPage(HttpHeaders headers) {
+    private byte[] busyPage(HttpHeaders headers) {
         var seconds =
                 Integer.toString(
                         RELOAD_SECONDS_MIN
                                 + Math.floorMod(documents.getAndIncrement(), RELOAD_TIMES));
-        var page = busyPage.get();
         headers.setContentType(MediaType.TEXT_HTML);
-        headers.setContentLength(page.length);
         headers.setCacheControl("no-store");
         headers.set(HttpHeaders.RETRY_AFTER, seconds);
         headers.set("Refresh", seconds);
-        return page;
+        return busyPage.get();
     }
 
     private static byte[] writeBusyPage(ShopSettings shop) {

@@ -1,6 +1,7 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.contracts.Language;
+import com.winemall.gateway.authentication.AccessCookie;
 import com.winemall.gateway.authentication.Authenticator;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
@@ -65,7 +66,7 @@ class DocumentRoute implements DirectRoute {
     public Mono<Void> answer(NettyExchange exchange) {
         var address = addressOf(exchange.origin(), exchange.path(), languageIn(exchange.query()));
         return authenticator
-                .memberOf(Preloads.existFor(address.page()) ? exchange.accessCookie() : null)
+                .memberOf(Preloads.existFor(address.page()) ? AccessCookie.of(exchange) : null)
                 .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
                 .flatMap(document ->
                         exchange.send(

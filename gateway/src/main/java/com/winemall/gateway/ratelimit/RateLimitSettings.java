@@ -5,19 +5,13 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
-import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /// @param credentials for login and sign-up, where passwords can be guessed
-/// @param trustedProxies whose `X-Forwarded-For` is believed, as networks like `10.0.0.0/8`
 @Validated
 @ConfigurationProperties("winemall.limits")
-record RateLimitSettings(
-        @NotNull @Valid Limits ordinary,
-        @NotNull @Valid Limits credentials,
-        @DefaultValue List<String> trustedProxies) {
+record RateLimitSettings(@NotNull @Valid Limits ordinary, @NotNull @Valid Limits credentials) {
 
     /// @param person for each logged-in customer
     /// @param address for each client address, which many people may share

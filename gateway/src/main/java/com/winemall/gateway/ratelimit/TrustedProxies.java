@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.reactor.netty.NettyServerCustomizer;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 import reactor.netty.http.server.ConnectionInfo;
-import reactor.netty.http.server.HttpServer;
 
 /// Takes a client's address and scheme from `X-Forwarded-For` and `X-Forwarded-Proto`, but only
 /// from our own proxies. The framework's handler believes the first address in the list, which the
 /// client can make up; this one takes the last that is not a proxy's.
 @Component
-class TrustedProxies implements NettyServerCustomizer {
+public class TrustedProxies {
 
     private static final Logger log = LoggerFactory.getLogger(TrustedProxies.class);
 
@@ -29,16 +29,15 @@ class TrustedProxies implements NettyServerCustomizer {
     private final List<IpSubnetFilterRule> networks;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    TrustedProxies(RateLimitSettings settings) {
+    /// @param trustedProxies whose `X-Forwarded-For` is believed, as networks like `10.0.0.0/8`
+    @ConfigurationProperties("winemall.limits")
+    record Settings(@DefaultValue List<String> trustedProxies) {}
+
+    TrustedProxies(Settings settings) {
         this.networks = settings.trustedProxies().stream().map(TrustedProxies::network).toList();
     }
 
-    @Override
-    public HttpServer apply(HttpServer server) {
-        return server.forwarded(this::forwarded);
-    }
-
-    private ConnectionInfo forwarded(ConnectionInfo connection, HttpRequest request) {
+    public ConnectionInfo forwarded(ConnectionInfo connection, HttpRequest request) {
         var proxy = connection.getRemoteAddress();
         if (proxy == null) {
             return connection;
@@ -86,7 +85,7 @@ class TrustedProxies implements NettyServerCustomizer {
         return address;
     }
 
-    boolean isTrusted(InetAddress address) {
+    public boolean isTrusted(InetAddress address) {
         var socket = new InetSocketAddress(address, 0);
         return networks.stream().anyMatch(network -> network.matches(socket));
     }

@@ -2,6 +2,7 @@ package com.winemall.gateway.renewals;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.gateway.authentication.AccessCookie;
 import com.winemall.gateway.authentication.Identity;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
@@ -61,7 +62,7 @@ class RenewalRoute implements DirectRoute {
         if (limits.acquireRenewal(client) instanceof Permit.Later(var delay)) {
             return exchange.tooManyRequests(delay);
         }
-        if (!exchange.isSameOrigin()) {
+        if (!AccessCookie.isSameOrigin(exchange)) {
             return exchange.refuse(GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REFUSAL);
         }
         var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");

@@ -1,6 +1,8 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.authentication.AccessCookie;
 import com.winemall.gateway.authentication.Authenticator;
+import com.winemall.gateway.authentication.BearerToken;
 import com.winemall.gateway.authentication.Identity;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.ratelimit.RateLimiter;
@@ -30,9 +32,9 @@ public class DirectAuthentication {
     public Mono<Void> admit(NettyExchange exchange, boolean isPublic, Admitted then) {
         return authenticator
                 .identify(
-                        exchange.bearerToken(),
-                        exchange.accessCookie(),
-                        exchange::isSameOrigin,
+                        BearerToken.of(exchange.headers()),
+                        AccessCookie.of(exchange),
+                        () -> AccessCookie.isSameOrigin(exchange),
                         () -> isPublic)
                 .flatMap(identity -> {
                     var token = identity instanceof Identity.Customer known ? known.token() : null;

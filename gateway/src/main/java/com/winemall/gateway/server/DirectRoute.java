@@ -7,8 +7,8 @@ import reactor.netty.http.server.HttpServerRequest;
 /// A kind of request that each visitor of a crowd sends. The web server answers it without Spring's
 /// filters and routing, which cost more than such an answer does (ADR 76).
 ///
-/// [RequestDispatcher] applies the rules that hold for all requests. The route itself authenticates
-/// the caller and applies rate limits, if it needs them. The request's body is not read.
+/// Each [RequestFilter] has run before. The route itself authenticates the caller and applies rate
+/// limits, if it needs them. The request's body is not read.
 public interface DirectRoute {
 
     /// The tag `uri` of its requests in the metrics.

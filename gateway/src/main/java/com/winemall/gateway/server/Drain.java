@@ -7,21 +7,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
-import org.springframework.web.server.ServerWebExchange;
-import org.springframework.web.server.WebFilter;
-import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
 /// Connection draining, as in the services. After SIGTERM requests are still served for a while,
 /// and their answers close the connection. Otherwise a client would learn of the stop only when its
 /// next request on an open connection fails.
 @Component
-@Order(Ordered.HIGHEST_PRECEDENCE + 1)
-class Drain implements WebFilter, SmartLifecycle {
+@Order(1)
+class Drain implements RequestFilter, SmartLifecycle {
 
     private final Duration pause;
 
@@ -37,15 +33,11 @@ class Drain implements WebFilter, SmartLifecycle {
     }
 
     @Override
-    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        announce(exchange.getRequest().getHeaders(), exchange.getResponse().getHeaders());
-        return chain.filter(exchange);
-    }
-
-    void announce(HttpHeaders request, HttpHeaders response) {
-        if (draining && request.getUpgrade() == null) {
-            response.set(HttpHeaders.CONNECTION, "close");
+    public Mono<Void> filter(NettyExchange exchange, Chain next) {
+        if (draining && exchange.headers().getUpgrade() == null) {
+            exchange.responseHeaders().set(HttpHeaders.CONNECTION, "close");
         }
+        return next.filter(exchange);
     }
 
     @Override

@@ -1,18 +1,24 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.authentication.AccessCookie;
-import com.winemall.gateway.authentication.BearerToken;
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ALREADY_ROUTED_ATTR;
+
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
-import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpScheme;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.server.PathContainer;
+import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.http.server.reactive.ReactorHttpHandlerAdapter;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.http.support.Netty4HeadersAdapter;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -22,32 +28,45 @@ import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 
-/// The request and the response of a [DirectRoute].
+/// A request and its response, as a [RequestFilter] and a [DirectRoute] see them. Unlike Spring's
+/// exchange, it parses only what is asked for.
 public final class NettyExchange {
+
+    /// A problem document does not repeat a longer path, so that a refusal stays short.
+    private static final int ECHOED_PATH_MAX = 2_000;
 
     private final HttpServerRequest request;
     private final HttpServerResponse response;
+    private final @Nullable DirectRoute directRoute;
     private final HttpHeaders headers;
     private final HttpHeaders responseHeaders;
+    private final String path;
     private final String origin;
     private final ProblemWriter problems;
-    private final OpenRequests open;
+    private volatile LongConsumer beforeResponse = _ -> {};
     private volatile boolean isPassedOn;
+    private volatile boolean isWithSpring;
 
     NettyExchange(
             HttpServerRequest request,
             HttpServerResponse response,
-            String origin,
-            ProblemWriter problems,
-            OpenRequests open) {
+            @Nullable DirectRoute directRoute,
+            ProblemWriter problems) {
         this.request = request;
         this.response = response;
+        this.directRoute = directRoute;
         this.headers = new HttpHeaders(new Netty4HeadersAdapter(request.requestHeaders()));
         this.responseHeaders =
                 new HttpHeaders(new Netty4HeadersAdapter(response.responseHeaders()));
-        this.origin = origin;
+        this.path = pathOf(request);
+        this.origin = originOf(request);
         this.problems = problems;
-        this.open = open;
+    }
+
+    private static String originOf(HttpServerRequest request) {
+        var scheme = request.scheme().equals("https") ? HttpScheme.HTTPS : HttpScheme.HTTP;
+        var host = scheme + "://" + request.hostName();
+        return request.hostPort() == scheme.port() ? host : host + ":" + request.hostPort();
     }
 
     static String pathOf(HttpServerRequest request) {
@@ -64,7 +83,22 @@ public final class NettyExchange {
 
     /// Returns the path as the client has written it.
     public String path() {
-        return pathOf(request);
+        return path;
+    }
+
+    /// Returns the path for matching it with a pattern. A path with a malformed escape matches only
+    /// as `/`; Spring refuses such a request before it looks for a route.
+    public PathContainer parsedPath() {
+        try {
+            return PathContainer.parsePath(path);
+        } catch (IllegalArgumentException _) {
+            return PathContainer.parsePath("/");
+        }
+    }
+
+    /// Returns null if the request is for Spring's routes.
+    public @Nullable DirectRoute directRoute() {
+        return directRoute;
     }
 
     /// Returns the query as the client has written it, or an empty string.
@@ -88,7 +122,7 @@ public final class NettyExchange {
         return origin;
     }
 
-    String url() {
+    public String url() {
         return origin + request.uri();
     }
 
@@ -102,41 +136,66 @@ public final class NettyExchange {
         return client == null ? InetAddress.getLoopbackAddress() : client.getAddress();
     }
 
-    /// Whether the cookies of this request may be used; see [AccessCookie].
-    public boolean isSameOrigin() {
-        return AccessCookie.isSameOrigin(
-                method(), headers, origin.substring(origin.indexOf("//") + 2));
-    }
-
-    /// Returns the access token in the cookie, which is not verified yet.
-    public @Nullable String accessCookie() {
-        return cookie(AccessCookie.name(isHttps()));
-    }
-
-    /// Returns the access token in the headers, which is not verified yet.
-    public @Nullable String bearerToken() {
-        return BearerToken.of(headers);
-    }
-
     public HttpHeaders responseHeaders() {
         return responseHeaders;
+    }
+
+    /// Adds an action that runs just before the response begins, whichever route writes it. If the
+    /// action throws [QuotaExceeded], the request is refused instead.
+    ///
+    /// @param action is given the bytes of the body that the gateway keeps in memory until the
+    ///   client has read them; zero for the response of a service, which is streamed
+    public void beforeResponse(LongConsumer action) {
+        var earlier = beforeResponse;
+        beforeResponse = earlier.andThen(action);
     }
 
     /// Sends the headers and the body in one write.
     ///
     /// @param body is not changed, so many responses can share it
     public Mono<Void> send(int status, byte[] body) {
-        return open.whileSending(
-                new Client(null, address()),
-                body.length,
-                () -> {
-                    response.status(status);
-                    if (status == HttpStatus.NO_CONTENT.value()) {
-                        return response.send();
-                    }
-                    responseHeaders.setContentLength(body.length);
-                    return response.sendObject(Unpooled.wrappedBuffer(body)).then();
-                });
+        return Mono.defer(() -> {
+            beforeResponse.accept(body.length);
+            response.status(status);
+            if (status == HttpStatus.NO_CONTENT.value()) {
+                return response.send();
+            }
+            responseHeaders.setContentLength(body.length);
+            return response.sendObject(Unpooled.wrappedBuffer(body)).then();
+        });
+    }
+
+    boolean hasResponded() {
+        return response.hasSentHeaders();
+    }
+
+    /// Lets Spring respond.
+    Mono<Void> handTo(HttpHandler spring) {
+        return new ReactorHttpHandlerAdapter((parsed, out) -> handTo(spring, parsed, out))
+                .apply(request, response);
+    }
+
+    /// Spring parses the host and the target anew. If it finds another path, the filters have
+    /// judged another request than the one that would be routed.
+    private Mono<Void> handTo(
+            HttpHandler spring, ServerHttpRequest parsed, ServerHttpResponse out) {
+        if (!path.equals(parsed.getURI().getRawPath())) {
+            return refuse(GatewayProblem.INVALID_REQUEST, "The request target is ambiguous");
+        }
+        isWithSpring = true;
+        out.beforeCommit(
+                () -> Mono.fromRunnable(() -> beforeResponse.accept(bytesHeld(parsed, out))));
+        return spring.handle(parsed, out);
+    }
+
+    private static long bytesHeld(ServerHttpRequest parsed, ServerHttpResponse out) {
+        return Boolean.TRUE.equals(parsed.getAttributes().get(GATEWAY_ALREADY_ROUTED_ATTR))
+                ? 0
+                : Math.max(0, out.getHeaders().getContentLength());
+    }
+
+    boolean isWithSpring() {
+        return isWithSpring;
     }
 
     /// Accepts a WebSocket. The result completes with the handshake.
@@ -152,7 +211,7 @@ public final class NettyExchange {
                 .subscribeOn(eventLoop);
     }
 
-    /// Leaves the request to Spring's filters and routes, instead of responding.
+    /// Leaves the request of a [DirectRoute] to Spring's routes, instead of responding.
     public Mono<Void> passOn() {
         return Mono.fromRunnable(() -> isPassedOn = true);
     }
@@ -164,7 +223,8 @@ public final class NettyExchange {
     /// Responds with a problem document.
     public Mono<Void> refuse(GatewayProblem problem, String detail) {
         ProblemWriter.describe(problem, responseHeaders);
-        return send(problem.status(), problems.refusal(problem, detail, path(), address()));
+        var instance = path.length() > ECHOED_PATH_MAX ? "/" : path;
+        return send(problem.status(), problems.refusal(problem, detail, instance, address()));
     }
 
     public Mono<Void> tooManyRequests(Duration wait) {

@@ -3,15 +3,8 @@ package com.winemall.gateway.server;
 import com.winemall.gateway.ratelimit.Quota;
 import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
-import java.util.function.Supplier;
-import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
-import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
-import org.springframework.web.server.ServerWebExchange;
-import org.springframework.web.server.WebFilter;
-import org.springframework.web.server.WebFilterChain;
-import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
@@ -22,8 +15,8 @@ import reactor.core.publisher.Mono;
 /// It also puts the [Client] into Reactor's context, so that the calls which a document needs are
 /// taken from that client's share.
 @Component
-@Order(Ordered.HIGHEST_PRECEDENCE + 4)
-class OpenRequests implements WebFilter {
+@Order(4)
+class OpenRequests implements RequestFilter {
 
     private static final int REQUESTS_MAX = 50_000;
     private static final int PER_ADDRESS_MAX = 2_000;
@@ -40,37 +33,19 @@ class OpenRequests implements WebFilter {
         this.longResponses = quotas.create("long-responses", 96 * MB, 12 * MB);
     }
 
-    @Override
-    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        var client = Client.of(exchange.getRequest(), null);
-        var held = Disposables.swap();
-        exchange.getResponse()
-                .beforeCommit(() -> Mono.fromRunnable(() -> holdResponse(exchange, client, held)));
-        return during(client, () -> chain.filter(exchange)).doFinally(_ -> held.dispose());
-    }
-
-    Mono<Void> during(Client client, Supplier<Mono<Void>> serving) {
-        return requests.during(client, serving)
-                .contextWrite(context -> context.put(Client.class, client));
-    }
-
-    /// Counts the response of a [DirectRoute] until it has been written.
-    Mono<Void> whileSending(Client client, int length, Supplier<Mono<Void>> sending) {
-        return length > LONG_RESPONSE_BYTES
-                ? Mono.using(
-                        () -> longResponses.take(client, length),
-                        _ -> sending.get(),
-                        Quota.Lease::close)
-                : Mono.defer(sending);
-    }
-
     /// The gateway's own responses, such as the sitemap, stay in its memory until the client has
-    /// read them. The responses of services are streamed.
-    private void holdResponse(ServerWebExchange exchange, Client client, Disposable.Swap held) {
-        long length = exchange.getResponse().getHeaders().getContentLength();
-        if (length > LONG_RESPONSE_BYTES && !ServerWebExchangeUtils.isAlreadyRouted(exchange)) {
-            var lease = longResponses.take(client, length);
-            held.update(lease::close);
-        }
+    /// read them, so the long ones have a quota, too.
+    @Override
+    public Mono<Void> filter(NettyExchange exchange, Chain next) {
+        var client = new Client(null, exchange.address());
+        var held = Disposables.swap();
+        exchange.beforeResponse(bytes -> {
+            if (bytes > LONG_RESPONSE_BYTES) {
+                held.update(longResponses.take(client, bytes)::close);
+            }
+        });
+        return requests.during(client, () -> next.filter(exchange))
+                .doFinally(_ -> held.dispose())
+                .contextWrite(context -> context.put(Client.class, client));
     }
 }

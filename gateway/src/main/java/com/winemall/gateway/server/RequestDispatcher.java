@@ -1,22 +1,19 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.overload.LoadShedding;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.QuotaExceeded;
-import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import com.winemall.gateway.tracing.RequestTracing;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.reactor.netty.NettyRouteProvider;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.HttpHandler;
-import org.springframework.http.server.reactive.ReactorHttpHandlerAdapter;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
@@ -25,117 +22,102 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.HttpServerRoutes;
 
-/// Hands requests to each [DirectRoute]. It first applies the rules of the web filters, in their
-/// order. Each rule stays in the class of its filter, so both kinds of request have the same ones.
+/// The way of each request into the gateway, except those for assets. It applies each
+/// [RequestFilter], and then hands the request to its [DirectRoute], or else to Spring (ADR 76).
 @Component
 class RequestDispatcher implements NettyRouteProvider {
 
     private static final Logger log = LoggerFactory.getLogger(RequestDispatcher.class);
 
-    private final List<DirectRoute> all;
-    private final RequestTracing metrics;
-    private final ShopUrlFilter shopUrl;
-    private final Drain drain;
-    private final ResponseHeaders responseHeaders;
-    private final LoadShedding shedding;
-    private final OpenRequests open;
-    private final OriginFilter origins;
+    private final RequestFilter.Chain chain;
+    private final List<DirectRoute> directRoutes;
+    private final RequestTracing tracing;
     private final ProblemWriter problems;
-    private final Supplier<ReactorHttpHandlerAdapter> spring;
+    private final Supplier<HttpHandler> spring;
 
     RequestDispatcher(
-            List<DirectRoute> all,
-            RequestTracing metrics,
-            ShopUrlFilter shopUrl,
-            Drain drain,
-            ResponseHeaders responseHeaders,
-            LoadShedding shedding,
-            OpenRequests open,
-            OriginFilter origins,
+            List<RequestFilter> filters,
+            List<DirectRoute> directRoutes,
+            RequestTracing tracing,
             ProblemWriter problems,
             ObjectProvider<HttpHandler> spring) {
-        this.all = all;
-        this.metrics = metrics;
-        this.shopUrl = shopUrl;
-        this.drain = drain;
-        this.responseHeaders = responseHeaders;
-        this.shedding = shedding;
-        this.open = open;
-        this.origins = origins;
+        this.chain = chainOf(filters, this::serve);
+        this.directRoutes = directRoutes;
+        this.tracing = tracing;
         this.problems = problems;
         // Spring creates its handler after the web server.
-        this.spring = SingletonSupplier.of(() -> new ReactorHttpHandlerAdapter(spring.getObject()));
+        this.spring = SingletonSupplier.of(() -> spring.getObject());
+    }
+
+    private static RequestFilter.Chain chainOf(
+            List<RequestFilter> filters, RequestFilter.Chain end) {
+        var chain = end;
+        for (var filter : filters.reversed()) {
+            var next = chain;
+            chain = exchange -> filter.filter(exchange, next);
+        }
+        return chain;
     }
 
     @Override
     public HttpServerRoutes apply(HttpServerRoutes routes) {
-        for (var route : all) {
-            routes.route(
-                    request ->
-                            route.matches(
-                                            HttpMethod.valueOf(request.method().name()),
-                                            NettyExchange.pathOf(request))
-                                    && route.accepts(request),
-                    (request, response) -> serve(route, request, response));
-        }
-        return routes;
+        return routes.route(
+                _ -> true,
+                (request, response) -> dispatch(request, response, directRouteOf(request)));
     }
 
-    private Mono<Void> serve(
-            DirectRoute route, HttpServerRequest request, HttpServerResponse response) {
+    private @Nullable DirectRoute directRouteOf(HttpServerRequest request) {
+        var method = HttpMethod.valueOf(request.method().name());
+        var path = NettyExchange.pathOf(request);
+        for (var route : directRoutes) {
+            if (route.matches(method, path) && route.accepts(request)) {
+                return route;
+            }
+        }
+        return null;
+    }
+
+    /// A request that its direct route passes on begins anew, because the filters are stricter with
+    /// a request that costs a call of its own to a service.
+    private Mono<Void> dispatch(
+            HttpServerRequest request, HttpServerResponse response, @Nullable DirectRoute route) {
         long start = System.nanoTime();
-        var exchange =
-                new NettyExchange(request, response, shopUrl.originOf(request), problems, open);
-        var id = metrics.traceIdOf(exchange.headers());
-        drain.announce(exchange.headers(), exchange.responseHeaders());
-        responseHeaders.addTo(exchange.responseHeaders(), exchange.isHttps(), id);
-        return admit(route, exchange)
-                .onErrorResume(failure ->
-                        response.hasSentHeaders() || failure instanceof AbortedException
-                                ? Mono.error(failure)
-                                : fail(exchange, id, failure))
+        var exchange = new NettyExchange(request, response, route, problems);
+        return Mono.defer(() -> chain.filter(exchange))
+                .onErrorResume(failure -> fail(exchange, failure))
                 .then(
                         Mono.defer(() ->
                                 exchange.isPassedOn()
-                                        ? spring.get().apply(request, response)
+                                        ? dispatch(request, response, null)
                                         : Mono.empty()))
                 .doFinally(_ -> {
-                    if (!exchange.isPassedOn()) {
+                    if (!exchange.isPassedOn() && !exchange.isWithSpring()) {
+                        var name = route == null ? RequestTracing.NO_ROUTE : route.name();
                         var status = HttpStatusCode.valueOf(response.status().code());
-                        metrics.record(exchange.method(), route.name(), status, start);
+                        tracing.record(exchange.method(), name, status, start);
                     }
                 });
     }
 
-    private Mono<Void> admit(DirectRoute route, NettyExchange exchange) {
-        var headers = exchange.headers();
-        if (shedding.sheds(exchange.method(), exchange.path(), headers)) {
-            return LoadShedding.isForDocument(headers)
-                    ? exchange.send(
-                            HttpStatus.SERVICE_UNAVAILABLE.value(),
-                            shedding.busyPage(exchange.responseHeaders()))
-                    : exchange.unavailable();
-        }
-        if (!origins.allows(headers.getOrigin(), exchange.origin())) {
-            return exchange.refuse(
-                    GatewayProblem.FORBIDDEN,
-                    origins.explainRefusal(headers.getOrigin(), exchange.origin()));
-        }
-        var fault = UpstreamLimits.faultOf(exchange.url(), headers, route.hasWebSocket());
-        if (fault != null) {
-            return exchange.refuse(GatewayProblem.INVALID_REQUEST, fault);
-        }
-        return open.during(new Client(null, exchange.address()), () -> route.answer(exchange));
+    private Mono<Void> serve(NettyExchange exchange) {
+        var route = exchange.directRoute();
+        return route == null ? exchange.handTo(spring.get()) : route.answer(exchange);
     }
 
-    private static Mono<Void> fail(NettyExchange exchange, String id, Throwable failure) {
+    /// Spring responds to its own failures, so one that it reports can no longer be answered.
+    private static Mono<Void> fail(NettyExchange exchange, Throwable failure) {
+        if (exchange.hasResponded()
+                || exchange.isWithSpring()
+                || failure instanceof AbortedException) {
+            return Mono.error(failure);
+        }
         if (failure instanceof QuotaExceeded refusal) {
             return refusal.isOwnShare()
                     ? exchange.tooManyRequests(ProblemWriter.RETRY_AFTER)
                     : exchange.unavailable();
         }
         log.atError()
-                .addKeyValue("traceId", id)
+                .addKeyValue("traceId", exchange.responseHeaders().getFirst(RequestTracing.HEADER))
                 .addKeyValue("path", exchange.path())
                 .log("unexpected error", failure);
         return exchange.refuse(GatewayProblem.INTERNAL_ERROR, "The error was logged");

@@ -1,46 +1,37 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.tracing.RequestTrace;
+import com.winemall.gateway.tracing.RequestTracing;
 import java.time.Clock;
-import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
-import org.springframework.web.server.ServerWebExchange;
-import org.springframework.web.server.WebFilter;
-import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
 /// Adds security headers, the trace id under which the request is found in the logs, and the
 /// server's time in milliseconds. The pages' countdowns need that time, because the header `Date`
 /// has only seconds.
 @Component
-@Order(Ordered.HIGHEST_PRECEDENCE + 2)
-class ResponseHeaders implements WebFilter {
+@Order(2)
+class ResponseHeaders implements RequestFilter {
 
+    private final RequestTracing tracing;
     private final Clock clock;
 
-    ResponseHeaders(Clock clock) {
+    ResponseHeaders(RequestTracing tracing, Clock clock) {
+        this.tracing = tracing;
         this.clock = clock;
     }
 
     @Override
-    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-        addTo(
-                exchange.getResponse().getHeaders(),
-                "https".equals(exchange.getRequest().getURI().getScheme()),
-                RequestTrace.of(exchange).id());
-        return chain.filter(exchange);
-    }
-
-    void addTo(HttpHeaders headers, boolean isHttps, String traceId) {
+    public Mono<Void> filter(NettyExchange exchange, Chain next) {
+        var headers = exchange.responseHeaders();
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("X-Frame-Options", "DENY");
         headers.set("Referrer-Policy", "no-referrer");
-        if (isHttps) {
+        if (exchange.isHttps()) {
             headers.set("Strict-Transport-Security", "max-age=31536000");
         }
-        headers.set("X-Request-Id", traceId);
+        headers.set(RequestTracing.HEADER, tracing.traceIdOf(exchange.headers()));
         headers.set("X-Server-Time", Long.toString(clock.millis()));
+        return next.filter(exchange);
     }
 }

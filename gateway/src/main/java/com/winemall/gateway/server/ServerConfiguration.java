@@ -1,5 +1,6 @@
 package com.winemall.gateway.server;
 
+import com.winemall.gateway.ratelimit.TrustedProxies;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import org.springframework.boot.reactor.netty.NettyServerCustomizer;
@@ -10,6 +11,14 @@ import org.springframework.context.annotation.Configuration;
 class ServerConfiguration {
 
     private static final int ACCEPTED_AT_ONCE = 256;
+
+    /// The web server finds a request's client and origin, so all filters and routes see the same.
+    @Bean
+    NettyServerCustomizer clientAndOrigin(TrustedProxies proxies, ShopOrigin shop) {
+        return server ->
+                server.forwarded((connection, request) ->
+                        shop.apply(proxies.forwarded(connection, request), request));
+    }
 
     /// Closes connections of clients that announce a body and do not send it, even if the gateway
     /// does not read that body.

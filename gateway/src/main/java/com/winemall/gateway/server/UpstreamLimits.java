@@ -6,11 +6,9 @@ import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.Quota;
 import com.winemall.gateway.ratelimit.Quotas;
 import com.winemall.gateway.ratelimit.RateLimiter.Client;
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -26,11 +24,6 @@ class UpstreamLimits implements GlobalFilter, Ordered {
 
     private static final int PER_ADDRESS_MAX = 1_000;
     private static final int PER_CALLER_MAX = 250;
-
-    /// A service accepts 100 headers and 8 kB, and the gateway adds a few headers of its own.
-    private static final int HEADERS_MAX = 90;
-
-    private static final int HEAD_CHARACTERS_MAX = 7_680;
 
     private final Quota requests;
     private final ProblemWriter problems;
@@ -49,38 +42,12 @@ class UpstreamLimits implements GlobalFilter, Ordered {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         var request = exchange.getRequest();
-        var fault = faultOf(request.getURI().toString(), request.getHeaders(), false);
-        if (fault != null) {
-            return problems.write(exchange, GatewayProblem.INVALID_REQUEST, fault);
+        // Authentication may have added a token to the headers, in place of a cookie or an API key.
+        if (HeaderLimits.areExceeded(request.getURI().toString(), request.getHeaders())) {
+            return problems.write(exchange, GatewayProblem.INVALID_REQUEST, HeaderLimits.REFUSAL);
         }
         var client = AccessToken.clientOf(exchange);
         exchange.getAttributes().put(Client.ATTRIBUTE, client);
         return requests.during(client, () -> chain.filter(exchange));
-    }
-
-    /// Returns why a request is invalid, or null. [RequestDispatcher] applies this rule, too.
-    static @Nullable String faultOf(String url, HttpHeaders headers, boolean hasWebSocket) {
-        if (!hasWebSocket && "websocket".equalsIgnoreCase(headers.getUpgrade())) {
-            return "This path has no WebSocket";
-        }
-        return isTooLong(url, headers)
-                ? "Send at most %d headers, with at most %d characters together with the URL"
-                        .formatted(HEADERS_MAX, HEAD_CHARACTERS_MAX)
-                : null;
-    }
-
-    /// Cookies are not counted, because only the calls of a session pass them on.
-    private static boolean isTooLong(String url, HttpHeaders request) {
-        int headers = 0;
-        int characters = url.length();
-        for (var header : request.headerSet()) {
-            if (!header.getKey().equalsIgnoreCase(HttpHeaders.COOKIE)) {
-                for (var value : header.getValue()) {
-                    headers++;
-                    characters += header.getKey().length() + value.length() + ": \r\n".length();
-                }
-            }
-        }
-        return headers > HEADERS_MAX || characters > HEAD_CHARACTERS_MAX;
     }
 }

@@ -28,11 +28,17 @@ import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import reactor.core.publisher.Mono;
 
-/// Traces and times each request, from the first filter until the response has been written. It
-/// replaces Spring's observation of requests, which took a fifth of a request's processor time.
+/// Times each request, and gives a span to each one that Spring serves. It replaces Spring's
+/// observation of requests, which took a fifth of a request's processor time.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public class RequestTracing implements WebFilter, WebHttpHandlerBuilderCustomizer {
+
+    /// The response header with the id under which a request is found in the logs.
+    public static final String HEADER = "X-Request-Id";
+
+    /// The tag `uri` of a request that has reached no route.
+    public static final String NO_ROUTE = "none";
 
     private static final List<HttpMethod> METHODS = List.of(HttpMethod.values());
     private static final String OTHER = "OTHER";
@@ -51,6 +57,7 @@ public class RequestTracing implements WebFilter, WebHttpHandlerBuilderCustomize
         var span = start(exchange.getRequest().getHeaders());
         exchange.getAttributes()
                 .put(RequestTrace.ATTRIBUTE, new RequestTrace(span, System.nanoTime()));
+        exchange.getResponse().getHeaders().set(HEADER, span.context().traceId());
         return chain.filter(exchange);
     }
 
@@ -58,8 +65,8 @@ public class RequestTracing implements WebFilter, WebHttpHandlerBuilderCustomize
         return propagator.extract(headers, RequestTracing::header).kind(Span.Kind.SERVER).start();
     }
 
-    /// Returns the id for a request that gets no span, because it shares its calls to services with
-    /// other requests. It is the id of the client's trace, if the client has sent one.
+    /// Returns the id that a request has until it gets a span, which a direct or refused request
+    /// never does. It is the id of the client's trace, if the client has sent one.
     public String traceIdOf(HttpHeaders headers) {
         if (!headers.containsHeader("traceparent")) {
             return IdGenerator.random().generateTraceId();
@@ -117,7 +124,7 @@ public class RequestTracing implements WebFilter, WebHttpHandlerBuilderCustomize
     private static String route(ServerHttpRequest request) {
         return request.getAttributes().get(GATEWAY_ROUTE_ATTR) instanceof Route route
                 ? route.getId()
-                : "none";
+                : NO_ROUTE;
     }
 
     private static @Nullable String header(@Nullable HttpHeaders headers, String name) {

@@ -34,9 +34,7 @@ class TokenBucketsFailoverIT {
                             AutoConfigurations.of(
                                     SslAutoConfiguration.class, DataRedisAutoConfiguration.class))
                     .withUserConfiguration(TokenBuckets.class)
-                    .withBean(
-                            RateLimitSettings.class,
-                            () -> new RateLimitSettings(LIMITS, LIMITS, List.of()))
+                    .withBean(RateLimitSettings.class, () -> new RateLimitSettings(LIMITS, LIMITS))
                     .withPropertyValues(
                             "spring.data.redis.connect-timeout=1s", "spring.data.redis.timeout=2s");
 

@@ -2,8 +2,6 @@ package com.winemall.gateway.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.ratelimit.RateLimitSettings.Bucket;
-import com.winemall.gateway.ratelimit.RateLimitSettings.Limits;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -54,8 +52,7 @@ class TrustedProxiesTest {
         return proxies.client(InetAddress.getByName(remote), headers).getHostAddress();
     }
 
-    private static RateLimitSettings settings(String... trustedProxies) {
-        var limits = new Limits(new Bucket(1, 1), new Bucket(1, 1));
-        return new RateLimitSettings(limits, limits, List.of(trustedProxies));
+    private static TrustedProxies.Settings settings(String... networks) {
+        return new TrustedProxies.Settings(List.of(networks));
     }
 }

@@ -7,13 +7,13 @@ import java.net.URI;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.http.HttpMethod;
+import org.springframework.http.server.reactive.ReactorHttpHandlerAdapter;
 import org.springframework.http.server.reactive.ServerHttpRequest;
-import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
-import org.springframework.mock.web.server.MockServerWebExchange;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.server.HttpServer;
 
-class ShopUrlFilterTest {
+class ShopOriginTest {
 
     private static final String TARGET = "/api/products/a%2Fb?q=ros%C3%A9%26";
 
@@ -29,16 +29,26 @@ class ShopUrlFilterTest {
     })
     void only_requests_for_the_shops_host_get_its_scheme_and_port(
             String url, String host, String origin) {
-        var request =
-                MockServerHttpRequest.method(HttpMethod.GET, URI.create("http://" + host + TARGET))
-                        .header("Host", host);
         var passed = new AtomicReference<ServerHttpRequest>();
+        var server =
+                HttpServer.create()
+                        .host("127.0.0.1")
+                        .forwarded(new ShopOrigin(new ShopUrl(url))::apply)
+                        .handle(
+                                new ReactorHttpHandlerAdapter((request, _) ->
+                                        Mono.fromRunnable(() -> passed.set(request))))
+                        .bindNow();
 
-        new ShopUrlFilter(new ShopUrl(url))
-                .filter(
-                        MockServerWebExchange.from(request),
-                        exchange -> Mono.fromRunnable(() -> passed.set(exchange.getRequest())))
-                .block();
+        try {
+            HttpClient.newConnection()
+                    .headers(headers -> headers.set("Host", host))
+                    .get()
+                    .uri(URI.create("http://127.0.0.1:" + server.port() + TARGET))
+                    .response()
+                    .block();
+        } finally {
+            server.disposeNow();
+        }
 
         assertThat(passed.get().getURI()).hasToString(origin + TARGET);
         assertThat(passed.get().getHeaders().get("Host"))
