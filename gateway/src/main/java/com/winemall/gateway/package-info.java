@@ -1,4 +1,4 @@
-/// The only way into the shop from outside: routing, authentication and rate limits.
+/// The only way into the shop from outside: routing, identity and limits, the crowd and the pages.
 @NullMarked
 package com.winemall.gateway;
 

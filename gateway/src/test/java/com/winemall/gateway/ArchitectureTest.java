@@ -1,9 +1,12 @@
 package com.winemall.gateway;
 
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.lang.ArchRule;
 import com.winemall.test.ArchitectureRules;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
@@ -12,6 +15,32 @@ import org.springframework.modulith.core.ApplicationModules;
 class ArchitectureTest {
 
     @ArchTest static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
+
+    /// The pages are written from the crowd's micro-cache, the crowd's routes check tokens and
+    /// limits, and those checks call user-service. No package knows one that stands above it here.
+    @ArchTest
+    static final ArchRule EACH_JOB_USES_ONLY_THOSE_BELOW_IT =
+            layeredArchitecture()
+                    .consideringOnlyDependenciesInLayers()
+                    .ensureAllClassesAreContainedInArchitectureIgnoring("com.winemall.gateway")
+                    .layer("pages")
+                    .definedBy("com.winemall.gateway.pages")
+                    .layer("crowd")
+                    .definedBy("com.winemall.gateway.crowd")
+                    .layer("access")
+                    .definedBy("com.winemall.gateway.access")
+                    .layer("routing")
+                    .definedBy("com.winemall.gateway.routing")
+                    .layer("server")
+                    .definedBy("com.winemall.gateway.server")
+                    .whereLayer("pages")
+                    .mayNotBeAccessedByAnyLayer()
+                    .whereLayer("crowd")
+                    .mayOnlyBeAccessedByLayers("pages")
+                    .whereLayer("access")
+                    .mayOnlyBeAccessedByLayers("pages", "crowd")
+                    .whereLayer("routing")
+                    .mayOnlyBeAccessedByLayers("pages", "crowd", "access");
 
     @Test
     void the_modules_use_only_what_they_declare() {

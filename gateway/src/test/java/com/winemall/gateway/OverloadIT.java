@@ -3,9 +3,8 @@ package com.winemall.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.gateway.overload.LoadMonitor;
-import com.winemall.gateway.overload.Priority;
-import com.winemall.gateway.ratelimit.RateLimiter;
+import com.winemall.gateway.crowd.LoadMonitor;
+import com.winemall.gateway.crowd.Priority;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.UUID;
@@ -127,7 +126,7 @@ class OverloadIT {
                         i -> load.countEntry(at("10.0.%d.%d".formatted(i / 250, i % 250)), answer));
     }
 
-    private static RateLimiter.Client at(String address) {
-        return new RateLimiter.Client(null, InetAddress.ofLiteral(address));
+    private static com.winemall.gateway.server.Client at(String address) {
+        return new com.winemall.gateway.server.Client(null, InetAddress.ofLiteral(address));
     }
 }

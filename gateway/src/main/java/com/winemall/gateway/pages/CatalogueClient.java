@@ -1,11 +1,11 @@
 package com.winemall.gateway.pages;
 
-import com.winemall.gateway.ratelimit.QuotaExceeded;
+import com.winemall.gateway.crowd.MicroCache;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
-import com.winemall.gateway.shared.MicroCache;
+import com.winemall.gateway.server.QuotaExceeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

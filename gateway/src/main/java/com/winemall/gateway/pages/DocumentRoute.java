@@ -1,8 +1,8 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.contracts.Language;
-import com.winemall.gateway.authentication.AccessCookie;
-import com.winemall.gateway.authentication.Authenticator;
+import com.winemall.gateway.access.AccessCookie;
+import com.winemall.gateway.access.Authenticator;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.settings.CurrentSettings;

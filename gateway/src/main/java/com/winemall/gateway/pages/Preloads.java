@@ -1,7 +1,7 @@
 package com.winemall.gateway.pages;
 
+import com.winemall.gateway.crowd.MicroCache;
 import com.winemall.gateway.routing.ServiceCalls;
-import com.winemall.gateway.shared.MicroCache;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.gateway.routing;
 
-import com.winemall.gateway.ratelimit.Quotas;
-import com.winemall.gateway.ratelimit.RateLimiter.Client;
+import com.winemall.gateway.server.Client;
+import com.winemall.gateway.server.Quotas;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package com.winemall.gateway.routing;
 
-import com.winemall.gateway.problem.ProblemWriter;
-import com.winemall.gateway.tracing.RequestTrace;
+import com.winemall.gateway.server.ProblemWriter;
+import com.winemall.gateway.server.RequestTrace;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import java.time.Duration;
 import org.reactivestreams.Publisher;

@@ -1,6 +1,6 @@
 package com.winemall.gateway.routing;
 
-import com.winemall.gateway.tracing.RequestTrace;
+import com.winemall.gateway.server.RequestTrace;
 import io.micrometer.tracing.propagation.Propagator;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
-/// Which path leads to which service, and how that service is called.
-@ApplicationModule(allowedDependencies = {"problem", "ratelimit", "tracing"})
+/// Which path leads to which service, and how that service is called, for a client or for the
+/// gateway itself. Start reading at [Routes].
+@ApplicationModule(allowedDependencies = {"server"})
 @NullMarked
 package com.winemall.gateway.routing;
 

@@ -2,8 +2,6 @@ package com.winemall.gateway.server;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ALREADY_ROUTED_ATTR;
 
-import com.winemall.gateway.problem.GatewayProblem;
-import com.winemall.gateway.problem.ProblemWriter;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpScheme;
 import java.net.InetAddress;

@@ -1,9 +1,5 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.problem.GatewayProblem;
-import com.winemall.gateway.problem.ProblemWriter;
-import com.winemall.gateway.ratelimit.QuotaExceeded;
-import com.winemall.gateway.tracing.RequestTracing;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

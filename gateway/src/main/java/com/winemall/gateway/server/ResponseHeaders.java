@@ -1,6 +1,5 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.tracing.RequestTracing;
 import java.time.Clock;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;

@@ -1,14 +1,18 @@
 package com.winemall.gateway.server;
 
-import com.winemall.gateway.ratelimit.TrustedProxies;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import java.time.Duration;
 import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+/// How the web server accepts connections and requests.
 @Configuration(proxyBeanMethods = false)
-class ServerConfiguration {
+public class ServerConfiguration {
+
+    /// The whole body of a request has to arrive within this time.
+    public static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int ACCEPTED_AT_ONCE = 256;
 
@@ -24,7 +28,7 @@ class ServerConfiguration {
     /// does not read that body.
     @Bean
     NettyServerCustomizer bodyTimeout() {
-        return server -> server.requestTimeout(RequestBodyFilter.TIMEOUT);
+        return server -> server.requestTimeout(BODY_TIMEOUT);
     }
 
     /// With epoll, Netty 4.2 accepts only one connection in each round of an event loop, because it

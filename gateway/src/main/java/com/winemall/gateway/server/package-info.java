@@ -1,6 +1,6 @@
-/// How the web server accepts connections and requests.
-@ApplicationModule(
-        allowedDependencies = {"authentication", "overload", "problem", "ratelimit", "tracing"})
+/// What the gateway's jobs have in common: the web server, the way of a request through it, quotas,
+/// problem documents (RFC 9457) and traces. Start reading at [RequestDispatcher].
+@ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.gateway.server;
 

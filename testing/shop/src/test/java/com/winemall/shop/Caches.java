@@ -3,7 +3,7 @@ package com.winemall.shop;
 import static com.winemall.shop.Shop.eventually;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.winemall.gateway.shared.MicroCache;
+import com.winemall.gateway.crowd.MicroCache;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;
 import org.springframework.context.ApplicationContext;

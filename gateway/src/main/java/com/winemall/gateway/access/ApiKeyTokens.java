@@ -1,0 +1,127 @@
+package com.winemall.gateway.access;
+
+import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.tokens.KeyExchange;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Exchanges API keys for access tokens, so that the services know only one kind of caller. The
+/// tokens are verified and revoked like those of members (ADR 89).
+@Component
+class ApiKeyTokens {
+
+    private static final Logger log = LoggerFactory.getLogger(ApiKeyTokens.class);
+
+    private static final Upstream USER_SERVICE =
+            new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
+    private static final int KEYS_MAX = 10_000;
+
+    /// A token is renewed long before it expires, so that its key outlasts an outage of
+    /// user-service.
+    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
+
+    private final Function<byte[], Mono<ServiceCalls.Response>> userService;
+    private final Function<String, Mono<Identity>> verifier;
+    private final Ticker ticker;
+    private final JsonMapper json;
+
+    /// Refusals are cached, too. A program that repeats a revoked key then leaves the attempts of
+    /// its address to the other programs there.
+    private final AsyncCache<String, Exchanged> known;
+
+    @Autowired
+    ApiKeyTokens(ServiceCalls calls, Authenticator authenticator, JsonMapper json) {
+        this(
+                body -> calls.post(USER_SERVICE, KeyExchange.PATH, Map.of(), body),
+                authenticator::verify,
+                Ticker.systemTicker(),
+                json);
+    }
+
+    ApiKeyTokens(
+            Function<byte[], Mono<ServiceCalls.Response>> userService,
+            Function<String, Mono<Identity>> verifier,
+            Ticker ticker,
+            JsonMapper json) {
+        this.userService = userService;
+        this.verifier = verifier;
+        this.ticker = ticker;
+        this.json = json;
+        this.known =
+                Caffeine.newBuilder()
+                        .ticker(ticker)
+                        .maximumSize(KEYS_MAX)
+                        .expireAfterWrite(KeyExchange.TOKEN_LIFETIME.minusMinutes(1))
+                        .buildAsync();
+    }
+
+    /// Whether user-service has been asked about this key lately.
+    boolean knows(String key) {
+        return known.asMap().containsKey(key);
+    }
+
+    Mono<Identity> identify(String key) {
+        // Concurrent requests share the call, so a client that disconnects must not cancel it.
+        return Mono.fromFuture(known.get(key, (_, _) -> exchange(key).toFuture()), true)
+                .flatMap(exchanged -> identify(key, exchanged))
+                .defaultIfEmpty(new Identity.KeysUnavailable());
+    }
+
+    private Mono<Identity> identify(String key, Exchanged exchanged) {
+        var token = exchanged.token();
+        if (token == null) {
+            return Mono.just(new Identity.InvalidToken());
+        }
+        if (exchanged.claimRenewal(ticker.read())) {
+            exchange(key).subscribe(renewed -> known.synchronous().put(key, renewed));
+        }
+        return verifier.apply(token);
+    }
+
+    /// Completes empty if user-service gives no answer, which is not cached.
+    private Mono<Exchanged> exchange(String key) {
+        var body = json.writeValueAsBytes(new KeyExchange.Request(key));
+        return userService
+                .apply(body)
+                .map(this::read)
+                .doOnError(failure ->
+                        log.atWarn()
+                                .addKeyValue("reason", failure.toString())
+                                .log("API key not exchanged for an access token"))
+                .onErrorComplete();
+    }
+
+    private Exchanged read(ServiceCalls.Response response) {
+        if (!response.isOk()) {
+            throw new IllegalStateException("user-service answered " + response.status());
+        }
+        var answer = json.readValue(response.body(), KeyExchange.Answer.class);
+        return new Exchanged(answer.accessToken(), new AtomicLong(ticker.read()));
+    }
+
+    /// @param token null if the key was refused
+    private record Exchanged(@Nullable String token, AtomicLong askedAtNanos) {
+
+        /// Returns true for one request in each interval.
+        boolean claimRenewal(long now) {
+            long askedAt = askedAtNanos.get();
+            return now - askedAt >= RENEWAL_INTERVAL.toNanos()
+                    && askedAtNanos.compareAndSet(askedAt, now);
+        }
+    }
+}

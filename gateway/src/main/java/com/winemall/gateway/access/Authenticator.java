@@ -1,0 +1,84 @@
+package com.winemall.gateway.access;
+
+import com.winemall.tokens.TokenDecoder;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/// Finds out who has sent an access token.
+@Component
+public class Authenticator {
+
+    private final TokenDecoder tokens;
+    private final Revocations revocations;
+
+    Authenticator(TokenDecoder tokens, Revocations revocations) {
+        this.tokens = tokens;
+        this.revocations = revocations;
+    }
+
+    /// Identifies the caller by the token in a header, or else by the cookie. Browsers also send
+    /// the cookie when it has expired or was revoked, and a public request must not fail then.
+    public Mono<Identity> identify(
+            @Nullable String bearer,
+            @Nullable String cookie,
+            BooleanSupplier isSameOrigin,
+            BooleanSupplier isPublic) {
+        if (bearer != null) {
+            return verify(bearer);
+        }
+        if (cookie == null) {
+            return Mono.just(new Identity.Anonymous());
+        }
+        var verified =
+                isSameOrigin.getAsBoolean()
+                        ? verify(cookie)
+                        : Mono.<Identity>just(new Identity.CrossSiteRequest());
+        return verified.map(identity ->
+                identity instanceof Identity.Customer || !isPublic.getAsBoolean()
+                        ? identity
+                        : new Identity.Anonymous());
+    }
+
+    /// The member who is logged in by the cookie of a request for a document, if there is one.
+    public Mono<Optional<Jwt>> memberOf(@Nullable String cookie) {
+        return cookie == null
+                ? Mono.just(Optional.empty())
+                : verify(cookie)
+                        .map(it ->
+                                it instanceof Identity.Customer(var token)
+                                        ? Optional.of(token)
+                                        : Optional.empty());
+    }
+
+    /// Verifies the token without blocking the calling thread.
+    public Mono<Identity> verify(String token) {
+        var valid = tokens.decodeAtOnce(token);
+        return valid == null
+                ? Mono.fromCallable(() -> verifyNow(token)).subscribeOn(Schedulers.boundedElastic())
+                : Mono.just(of(valid));
+    }
+
+    /// Blocks if the public keys have to be fetched.
+    private Identity verifyNow(String token) {
+        try {
+            return of(tokens.decode(token));
+        } catch (BadJwtException _) {
+            return new Identity.InvalidToken();
+        } catch (JwtException _) {
+            return new Identity.KeysUnavailable();
+        }
+    }
+
+    private Identity of(Jwt token) {
+        return token.getSubject() == null || revocations.include(token)
+                ? new Identity.InvalidToken()
+                : new Identity.Customer(token);
+    }
+}

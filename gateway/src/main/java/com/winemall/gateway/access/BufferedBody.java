@@ -1,0 +1,87 @@
+package com.winemall.gateway.access;
+
+import com.winemall.gateway.server.Quota;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.IntFunction;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/// A request body in the gateway's memory. Its bytes are taken from a quota before they are
+/// allocated. Each piece is copied to the heap as it arrives, because a piece of a few bytes would
+/// keep a whole buffer of direct memory.
+final class BufferedBody {
+
+    private static final byte[] NONE = {};
+
+    private final int limit;
+    private final IntFunction<Quota.Lease> quota;
+    private Quota.Lease lease = () -> {};
+    private byte[] bytes = NONE;
+    private int size;
+    private boolean isClosed;
+
+    /// @param quota takes the given number of bytes, or throws [QuotaExceeded]
+    BufferedBody(int limit, IntFunction<Quota.Lease> quota) {
+        this.limit = limit;
+        this.quota = quota;
+    }
+
+    /// Reads the body. The result fails with [QuotaExceeded], with [DataBufferLimitException]
+    /// beyond the limit, and with a [TimeoutException] if the whole body has not arrived in time.
+    ///
+    /// @param length as the client has announced it; zero for a chunked body
+    Mono<Void> read(Flux<DataBuffer> pieces, int length, Duration timeout) {
+        return Mono.fromRunnable(() -> grow(length))
+                .thenMany(pieces.map(this::append))
+                .then()
+                .timeout(timeout);
+    }
+
+    /// Returns the array itself, which the caller must not change.
+    synchronized byte[] bytes() {
+        if (bytes.length != size) {
+            bytes = Arrays.copyOf(bytes, size);
+        }
+        return bytes;
+    }
+
+    /// Forgets the body and gives its bytes back.
+    synchronized void close() {
+        isClosed = true;
+        bytes = NONE;
+        size = 0;
+        lease.close();
+    }
+
+    /// @return the size so far
+    private synchronized int append(DataBuffer piece) {
+        try {
+            int needed = size + piece.readableByteCount();
+            if (needed > limit) {
+                throw new DataBufferLimitException("more than " + limit + " bytes");
+            }
+            if (needed > bytes.length) {
+                grow(Math.clamp(2L * bytes.length, needed, limit));
+            }
+            if (!isClosed) {
+                piece.read(bytes, size, needed - size);
+                size = needed;
+            }
+            return size;
+        } finally {
+            DataBufferUtils.release(piece);
+        }
+    }
+
+    private synchronized void grow(int capacity) {
+        if (!isClosed) {
+            lease.close();
+            lease = quota.apply(capacity);
+            bytes = Arrays.copyOf(bytes, capacity);
+        }
+    }
+}

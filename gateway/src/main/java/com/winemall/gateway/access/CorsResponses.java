@@ -1,0 +1,73 @@
+package com.winemall.gateway.access;
+
+import com.winemall.gateway.server.GatewayProblem;
+import com.winemall.gateway.server.ProblemWriter;
+import com.winemall.gateway.server.RequestTracing;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.server.PathContainer;
+import org.springframework.stereotype.Component;
+import org.springframework.web.cors.CorsConfiguration;
+import org.springframework.web.cors.reactive.CorsProcessor;
+import org.springframework.web.cors.reactive.CorsUtils;
+import org.springframework.web.cors.reactive.DefaultCorsProcessor;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import reactor.core.publisher.Mono;
+
+/// Answers preflight requests, and adds the CORS headers to the responses of Spring's routes.
+/// Direct responses have none, because other origins need only the WebSocket, to which CORS does
+/// not apply. [OriginFilter] has refused unknown origins before.
+@Component
+@Order(Ordered.HIGHEST_PRECEDENCE + 1)
+class CorsResponses implements WebFilter {
+
+    private final CorsProcessor processor = new DefaultCorsProcessor();
+    private final CorsConfiguration cors = new CorsConfiguration();
+
+    /// Mail programs that run in a browser unsubscribe from their own origin (RFC 8058).
+    private final CorsConfiguration anyOrigin = new CorsConfiguration().applyPermitDefaultValues();
+
+    private final ProblemWriter problems;
+
+    /// @param allowedOrigins origins whose pages may call the API, or patterns like
+    ///   `http://localhost:[*]`
+    @ConfigurationProperties("winemall.cors")
+    record CorsSettings(@DefaultValue List<String> allowedOrigins) {}
+
+    CorsResponses(CorsSettings settings, ProblemWriter problems) {
+        this.problems = problems;
+        cors.setAllowedOriginPatterns(settings.allowedOrigins());
+        cors.setAllowedMethods(List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"));
+        cors.addAllowedHeader(CorsConfiguration.ALL);
+        cors.setExposedHeaders(
+                List.of("Location", "Retry-After", "Preference-Applied", RequestTracing.HEADER));
+        cors.setMaxAge(Duration.ofHours(1));
+    }
+
+    /// Whether the pages of another origin may call this path.
+    boolean allows(String origin, PathContainer path) {
+        return rulesFor(path).checkOrigin(origin) != null;
+    }
+
+    private CorsConfiguration rulesFor(PathContainer path) {
+        return PublicPaths.isUnsubscribeLink(path) ? anyOrigin : cors;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        var request = exchange.getRequest();
+        if (!processor.process(rulesFor(request.getPath().pathWithinApplication()), exchange)) {
+            return problems.write(
+                    exchange,
+                    GatewayProblem.FORBIDDEN,
+                    "Pages of another origin may not send this request");
+        }
+        return CorsUtils.isPreFlightRequest(request) ? Mono.empty() : chain.filter(exchange);
+    }
+}

@@ -1,0 +1,46 @@
+package com.winemall.gateway.access;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.github.bucket4j.Bucket;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/// Token buckets in this gateway's memory, for direct routes and for the time in which Redis does
+/// not answer. They start full, and a client that reaches several gateways has a bucket in each.
+final class LocalBuckets {
+
+    private static final int BUCKETS_MAX = 50_000;
+    private static final Duration UNUSED_MAX = Duration.ofMinutes(1);
+
+    private final Cache<String, Bucket> buckets =
+            Caffeine.newBuilder()
+                    .maximumSize(BUCKETS_MAX)
+                    .expireAfterAccess(UNUSED_MAX)
+                    .executor(Runnable::run)
+                    .build();
+
+    /// Takes one token from each of a request's buckets. If one of them is empty, it takes none.
+    ///
+    /// @return the time until there are enough tokens; zero if they were taken
+    synchronized Duration take(List<Limit> limits) {
+        var all = limits.stream().map(limit -> buckets.get(limit.key(), _ -> full(limit))).toList();
+        long nanos = 0;
+        for (var bucket : all) {
+            nanos = Math.max(nanos, bucket.estimateAbilityToConsume(1).getNanosToWaitForRefill());
+        }
+        if (nanos == 0) {
+            all.forEach(bucket -> bucket.consumeIgnoringRateLimits(1));
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    private static Bucket full(Limit limit) {
+        var interval = Duration.of(limit.microsPerToken(), ChronoUnit.MICROS);
+        return Bucket.builder()
+                .withNanosecondPrecision()
+                .addLimit(it -> it.capacity(limit.size().burst()).refillGreedy(1, interval))
+                .build();
+    }
+}

@@ -1,0 +1,67 @@
+package com.winemall.gateway.access;
+
+import com.winemall.gateway.server.GatewayProblem;
+import com.winemall.gateway.server.NettyExchange;
+import com.winemall.gateway.server.RequestFilter;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Refuses the requests of other sites' pages, unless `winemall.cors` allows their origin. Behind a
+/// misconfigured proxy, requests of the shop's own pages look like cross-origin requests, so a
+/// refusal says which setting to change.
+@Component
+@Order(5)
+class OriginFilter implements RequestFilter {
+
+    private static final Logger log = LoggerFactory.getLogger(OriginFilter.class);
+
+    private static final String ADVICE =
+            "If these are the shop's own pages, set winemall.shop.url to their origin, and let the"
+                    + " proxy pass the Host header";
+
+    /// Warnings are throttled because any client can cause a refusal.
+    private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
+
+    private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
+    private final CorsResponses cors;
+    private final Clock clock;
+
+    OriginFilter(CorsResponses cors, Clock clock) {
+        this.cors = cors;
+        this.clock = clock;
+    }
+
+    @Override
+    public Mono<Void> filter(NettyExchange exchange, Chain next) {
+        var origin = exchange.headers().getOrigin();
+        var called = exchange.origin();
+        if (origin == null
+                || origin.equalsIgnoreCase(called)
+                || cors.allows(origin, exchange.parsedPath())) {
+            return next.filter(exchange);
+        }
+        if (isWarningDue()) {
+            log.atWarn()
+                    .addKeyValue("origin", origin)
+                    .addKeyValue("called", called)
+                    .log("cross-origin request refused. " + ADVICE);
+        }
+        return exchange.refuse(
+                GatewayProblem.FORBIDDEN,
+                "Pages of %s may not send this request to %s. %s"
+                        .formatted(origin, called, ADVICE));
+    }
+
+    private boolean isWarningDue() {
+        var now = clock.instant();
+        var next = nextWarning.get();
+        return !now.isBefore(next) && nextWarning.compareAndSet(next, now.plus(BETWEEN_WARNINGS));
+    }
+}

@@ -1,0 +1,93 @@
+package com.winemall.gateway.access;
+
+import com.winemall.gateway.server.Client;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.github.resilience4j.reactor.circuitbreaker.operator.CircuitBreakerOperator;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Token buckets for each customer and each address, checked with one call to Redis. While Redis is
+/// down or slow, each gateway applies the same limits by itself ([LocalBuckets]).
+@Component
+public class RateLimiter {
+
+    private final TokenBuckets buckets;
+    private final RateLimitSettings settings;
+    private final CircuitBreaker redis;
+    private final LocalBuckets local = new LocalBuckets();
+    private final Counter limitedLocally;
+
+    RateLimiter(
+            TokenBuckets buckets,
+            RateLimitSettings settings,
+            CircuitBreakerRegistry breakers,
+            MeterRegistry meters) {
+        this.buckets = buckets;
+        this.settings = settings;
+        this.redis = breakers.circuitBreaker("redis");
+        this.limitedLocally =
+                Counter.builder("winemall.limits.local")
+                        .description("Requests that this gateway limited by itself, without Redis")
+                        .register(meters);
+    }
+
+    /// @param credentials whether the request has a password to check
+    public Mono<Permit> acquire(boolean credentials, Client client) {
+        var limits = bucketsOf(client, credentials);
+        return buckets.take(limits)
+                .transform(CircuitBreakerOperator.of(redis))
+                .onErrorResume(_ -> {
+                    limitedLocally.increment();
+                    return Mono.just(local.take(limits));
+                })
+                .map(RateLimiter::permit);
+    }
+
+    /// Like [#acquire], with buckets that only this gateway has. This is for the requests that each
+    /// visitor of a crowd sends, which cost less than a call to Redis.
+    public Permit acquireLocally(Client client) {
+        return permit(local.take(bucketsOf(client, false)));
+    }
+
+    /// Like [#acquireLocally], with a bucket for renewals alone. A renewal has no access token, so
+    /// it would otherwise compete with all that the visitors at its address request.
+    public Permit acquireRenewal(Client client) {
+        var address = new Limit("a:r:" + client.network(), settings.ordinary().address());
+        return permit(local.take(List.of(address)));
+    }
+
+    /// Limits the API keys that this gateway has to ask user-service about. An address may try as
+    /// many as passwords, but from another bucket, so that a wrong key locks no person out.
+    public Permit acquireKeyExchange(Client client) {
+        var address = new Limit("a:k:" + client.network(), settings.credentials().address());
+        var all = new Limit("k", settings.ordinary().address());
+        return permit(local.take(List.of(address, all)));
+    }
+
+    private List<Limit> bucketsOf(Client client, boolean credentials) {
+        var limits = credentials ? settings.credentials() : settings.ordinary();
+        var kind = credentials ? "c" : "o";
+        var address = new Limit("a:" + kind + ":" + client.group(), limits.address());
+        return client.customer() == null
+                ? List.of(address)
+                : List.of(
+                        address, new Limit("p:" + kind + ":" + client.customer(), limits.person()));
+    }
+
+    private static Permit permit(Duration wait) {
+        return wait.isZero() ? new Permit.Granted() : new Permit.Later(wait);
+    }
+
+    /// Whether a request may go on.
+    public sealed interface Permit {
+
+        record Granted() implements Permit {}
+
+        record Later(Duration delay) implements Permit {}
+    }
+}

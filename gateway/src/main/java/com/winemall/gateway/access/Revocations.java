@@ -1,0 +1,126 @@
+package com.winemall.gateway.access;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.tokens.Revocation;
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtClaimNames;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The access tokens that user-service has revoked. New revocations are read every second, and the
+/// known ones stay in force while user-service is down.
+@Component
+public class Revocations {
+
+    private static final Logger log = LoggerFactory.getLogger(Revocations.class);
+
+    private static final Upstream USER_SERVICE =
+            new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
+
+    /// Each reading overlaps the one before, because a revocation is committed after it is dated.
+    private static final Duration OVERLAP = Duration.ofSeconds(10);
+
+    /// The whole list makes up for a commit that took longer than the overlap.
+    private static final Duration WHOLE_LIST_INTERVAL = Duration.ofMinutes(1);
+
+    /// A revocation is kept for longer than any access token is valid.
+    private static final Duration KEPT_FOR = Duration.ofHours(1);
+
+    private final ServiceCalls calls;
+    private final JsonMapper json;
+
+    /// Each list is merged into this cache instead of replacing it, so an older list that arrives
+    /// late cannot undo a revocation.
+    private final Cache<String, Revocation> known =
+            Caffeine.newBuilder().expireAfterWrite(KEPT_FOR).build();
+
+    private final AtomicBoolean isFailing = new AtomicBoolean();
+    private Disposable reading = Disposables.disposed();
+
+    /// When the last successful readings began. The whole list is due at the start.
+    private volatile long readAtNanos = System.nanoTime() - WHOLE_LIST_INTERVAL.toNanos();
+
+    private volatile long wholeListAtNanos = readAtNanos;
+
+    Revocations(ServiceCalls calls, JsonMapper json) {
+        this.calls = calls;
+        this.json = json;
+    }
+
+    /// @param token verified
+    public boolean include(Jwt token) {
+        var revocation =
+                token.getClaims().get(JwtClaimNames.SUB) instanceof String id
+                        ? known.getIfPresent(id)
+                        : null;
+        return revocation != null && revocation.includes(token.getClaims());
+    }
+
+    /// Returns the ids of the members who have revoked tokens.
+    public Set<String> members() {
+        return Collections.unmodifiableSet(known.asMap().keySet());
+    }
+
+    /// Reads the list now. A failure is logged, and the next reading makes up for it.
+    Mono<Void> read() {
+        long now = System.nanoTime();
+        boolean isWhole = now - wholeListAtNanos >= WHOLE_LIST_INTERVAL.toNanos();
+        var query = isWhole ? "" : "?seconds=" + OVERLAP.plusNanos(now - readAtNanos).toSeconds();
+        return calls.get(USER_SERVICE, "/revocations" + query, Map.of())
+                .doOnNext(response -> {
+                    merge(response);
+                    readAtNanos = now;
+                    if (isWhole) {
+                        wholeListAtNanos = now;
+                    }
+                })
+                .doOnError(failure -> {
+                    if (!isFailing.getAndSet(true)) {
+                        log.atWarn()
+                                .addKeyValue("reason", failure.toString())
+                                .log("revoked access tokens not read; will be retried");
+                    }
+                })
+                .onErrorComplete()
+                .then();
+    }
+
+    private void merge(ServiceCalls.Response response) {
+        if (!response.isOk()) {
+            throw new IllegalStateException("user-service answered " + response.status());
+        }
+        for (var revocation : json.readValue(response.body(), Revocation[].class)) {
+            known.asMap().merge(revocation.customerId(), revocation, Revocation::and);
+        }
+        isFailing.set(false);
+    }
+
+    @EventListener(ApplicationStartedEvent.class)
+    void start() {
+        reading = Mono.defer(this::read).then(Mono.delay(READ_INTERVAL)).repeat().subscribe();
+    }
+
+    @PreDestroy
+    void stop() {
+        reading.dispose();
+    }
+}

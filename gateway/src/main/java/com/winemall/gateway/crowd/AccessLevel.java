@@ -1,0 +1,24 @@
+package com.winemall.gateway.crowd;
+
+import com.winemall.gateway.access.AccessToken;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.jwt.Jwt;
+
+/// All that the [MicroCache] asks about a reader. Readers with the same level may read the same
+/// answers, so they can share a document.
+public enum AccessLevel {
+    VISITOR,
+    MEMBER,
+    /// A member who has passed the age check, or one of the staff.
+    ADULT;
+
+    /// @param reader a verified token; null for a visitor who is not logged in
+    public static AccessLevel of(@Nullable Jwt reader) {
+        if (reader == null) {
+            return VISITOR;
+        }
+        return Boolean.TRUE.equals(reader.getClaims().get("adult")) || AccessToken.isOfStaff(reader)
+                ? ADULT
+                : MEMBER;
+    }
+}

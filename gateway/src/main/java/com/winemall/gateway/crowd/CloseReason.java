@@ -1,0 +1,22 @@
+package com.winemall.gateway.crowd;
+
+/// Why the gateway closes the connection of a page. `docs/http-api.md` lists the codes.
+enum CloseReason {
+    EXPIRED(4401, "the access token has expired"),
+    REVOKED(4401, "the access token was revoked"),
+    SLOW(4408, "frames were not read"),
+    UNRESPONSIVE(4408, "pings were not answered"),
+    TOO_MANY_CONNECTIONS(4429, "too many connections"),
+    TOO_MANY_FRAMES(1008, "too many frames"),
+    /// This reason is used only for older clients, which do not understand the frame `resync`.
+    CHANGES_MISSED(1001, "changes may have been missed"),
+    SHUTDOWN(1001, "this instance stops");
+
+    final int code;
+    final String text;
+
+    CloseReason(int code, String text) {
+        this.code = code;
+        this.text = text;
+    }
+}

@@ -1,0 +1,59 @@
+package com.winemall.gateway.crowd;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import org.jspecify.annotations.Nullable;
+
+/// An entry to a sale or a claim of a coupon, as the client has sent it. Its service checks the
+/// values, so that the gateway needs no second way for entries that it does not understand.
+///
+/// @param body empty if there is none. A batch has it in Base64, so that no body can make the batch
+///   unreadable.
+/// @param key the header `Idempotency-Key`
+/// @param ticket the header `Queue-Ticket`
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record Entry(
+        @JsonIgnore PoolKind kind,
+        String poolId,
+        String token,
+        byte[] body,
+        @Nullable String key,
+        @Nullable String ticket) {
+
+    /// The limit for all that the client chooses. A usual entry has a fortieth of it.
+    private static final int CONTENT_BYTES_MAX = 4 * 1024;
+
+    private static final int FIELD_NAMES_BYTES = 112;
+    private static final int ESCAPE_BYTES = 6;
+
+    String path() {
+        return kind.path(poolId);
+    }
+
+    boolean isTooLarge() {
+        return contentBytes() > CONTENT_BYTES_MAX;
+    }
+
+    /// Returns an upper bound for the size of this entry in the JSON of a batch.
+    int bytes() {
+        return FIELD_NAMES_BYTES + token.length() + contentBytes();
+    }
+
+    private int contentBytes() {
+        return poolId.length() + Math.ceilDiv(body.length, 3) * 4 + bytes(key) + bytes(ticket);
+    }
+
+    private static int bytes(@Nullable String text) {
+        int bytes = 0;
+        for (int i = 0; text != null && i < text.length(); i++) {
+            char c = text.charAt(i);
+            bytes += c < ' ' || c > '~' || c == '"' || c == '\\' ? ESCAPE_BYTES : 1;
+        }
+        return bytes;
+    }
+
+    /// Leaves the token out.
+    @Override
+    public String toString() {
+        return "Entry[" + path() + "]";
+    }
+}

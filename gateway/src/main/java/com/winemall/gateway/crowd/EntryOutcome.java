@@ -1,0 +1,46 @@
+package com.winemall.gateway.crowd;
+
+import com.winemall.gateway.server.GatewayProblem;
+import com.winemall.gateway.server.ProblemWriter;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// The result of one attempt to send an entry that has waited in the queue.
+sealed interface EntryOutcome {
+
+    /// The service has decided.
+    record Answered(EntryResponse response) implements EntryOutcome {}
+
+    /// The gateway refuses the entry itself.
+    ///
+    /// @param retryAfter null if waiting does not help
+    record Refused(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
+            implements EntryOutcome {}
+
+    /// The entry is sent again after this time.
+    record Again(Duration after, Wait waitsFor) implements EntryOutcome {}
+
+    /// What an entry waits for that its service has not decided.
+    enum Wait {
+        /// Its turn in the waiting room, or a write or a rebuild in progress. It keeps its place.
+        TURN,
+        /// The opening. Its lot is stored, so it asks for the result as a new arrival.
+        OPENING,
+        /// The draw of a lottery, for which this or another gateway may still hold entries. No
+        /// later entry may overtake it.
+        DRAW,
+        /// A batch of the side queue, because the order of arrival does not matter for this entry.
+        SIDE_BATCH
+    }
+
+    static Refused tooMany(Duration retryAfter) {
+        return new Refused(GatewayProblem.TOO_MANY_REQUESTS, "Try again later", retryAfter);
+    }
+
+    static Refused unavailable() {
+        return new Refused(
+                GatewayProblem.SERVICE_UNAVAILABLE,
+                "Try again in a few seconds",
+                ProblemWriter.RETRY_AFTER);
+    }
+}

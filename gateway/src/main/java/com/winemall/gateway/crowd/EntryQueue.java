@@ -1,0 +1,269 @@
+package com.winemall.gateway.crowd;
+
+import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+
+/// Queues entries in the order of their arrival. One thread sends them, one batch at a time. The
+/// entries that arrive while a batch is being sent form the next batch.
+///
+/// The queue's *watermark* is the time of its oldest entry that is not decided yet. The service
+/// draws a lottery only when the watermarks of all gateways have passed its opening (ADR 53).
+final class EntryQueue {
+
+    private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
+
+    /// Batches are limited because Redis does nothing else while it decides one.
+    private static final int BATCH_MAX = 500;
+
+    /// A batch can exceed this size by one entry. Even then it is within the services' limit for
+    /// request bodies.
+    private static final int BATCH_BYTES_MAX = 230 * 1024;
+
+    /// Openings are nearly always at a full second, so the watermark is reported just after each.
+    private static final long REPORT_EVERY_MILLIS = 1_000;
+
+    /// The queue keeps resending an entry for this long if its service cannot decide it yet.
+    private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
+
+    private final BlockingQueue<Waiting> queue =
+            new PriorityBlockingQueue<>(BATCH_MAX, Comparator.comparingLong(it -> it.place));
+
+    /// The service sets entries to allocations aside. They may have to wait for a lock, and must
+    /// hold up neither a release nor the watermark.
+    private final BlockingQueue<Waiting> sideQueue = new LinkedBlockingQueue<>();
+
+    /// All entries that are being checked, wait in the queue, are being sent or will be sent again,
+    /// oldest first.
+    private final SequencedSet<Waiting> undecided = new LinkedHashSet<>();
+
+    private Disposable reporting = Disposables.disposed();
+    private long places;
+    private final Thread sender =
+            Thread.ofPlatform()
+                    .name("entries")
+                    .daemon()
+                    .unstarted(() -> sendAll(queue, this::watermark));
+    private final Thread sideSender =
+            Thread.ofVirtual().name("side-entries").unstarted(() -> sendAll(sideQueue, () -> null));
+    private final ExecutorService answering =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().name("answers").daemon().factory());
+    private final PoolKind kind;
+    private final EntryBatches batches;
+    private final Clock clock;
+
+    EntryQueue(PoolKind kind, EntryBatches batches, Clock clock) {
+        this.clock = clock;
+        this.kind = kind;
+        this.batches = batches;
+    }
+
+    /// Gives an entry its time and its place. The caller has to let it [Waiting#join], or complete
+    /// its outcome.
+    Waiting receive(Entry entry) {
+        return receive(entry, new CompletableFuture<>());
+    }
+
+    /// This method is synchronized so that a later place never gets an earlier time, and no
+    /// watermark passes an entry that has its time already.
+    private synchronized Waiting receive(Entry entry, CompletableFuture<EntryOutcome> outcome) {
+        var waiting = new Waiting(++places, clock.instant(), entry, outcome);
+        undecided.add(waiting);
+        var _ = outcome.whenComplete((_, _) -> decided(waiting));
+        return waiting;
+    }
+
+    private synchronized void decided(Waiting waiting) {
+        undecided.remove(waiting);
+    }
+
+    private synchronized Instant watermark() {
+        return undecided.isEmpty() ? clock.instant() : undecided.getFirst().arrivedAt();
+    }
+
+    void start() {
+        sender.start();
+        sideSender.start();
+        reporting =
+                Mono.defer(() ->
+                                Mono.delay(
+                                        Duration.ofMillis(
+                                                REPORT_EVERY_MILLIS
+                                                        - clock.millis() % REPORT_EVERY_MILLIS)))
+                        .repeat()
+                        .flatMap(_ -> report())
+                        .subscribe();
+    }
+
+    private Mono<Void> report() {
+        return Mono.defer(() -> batches.report(kind, watermark()))
+                .doOnError(e -> log.debug("watermark not reported; the next one follows", e))
+                .onErrorComplete();
+    }
+
+    void stop() {
+        reporting.dispose();
+        sender.interrupt();
+        sideSender.interrupt();
+        answering.shutdown();
+    }
+
+    private void sendAll(BlockingQueue<Waiting> source, Supplier<@Nullable Instant> watermark) {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                send(nextBatch(source), source, watermark.get());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static List<Waiting> nextBatch(BlockingQueue<Waiting> source)
+            throws InterruptedException {
+        List<Waiting> batch = new ArrayList<>();
+        int bytes = 0;
+        for (var next = source.take(); next != null; next = source.poll()) {
+            // An entry is cancelled when its client has disconnected, and is then not sent.
+            if (!next.outcome().isCancelled()) {
+                batch.add(next);
+                bytes += next.entry().bytes();
+            }
+            if (batch.size() == BATCH_MAX || bytes > BATCH_BYTES_MAX) {
+                break;
+            }
+        }
+        return batch;
+    }
+
+    private void send(
+            List<Waiting> batch, BlockingQueue<Waiting> source, @Nullable Instant watermark) {
+        try {
+            var outcomes = batches.send(kind, batch, watermark);
+            var next = outcomes.iterator();
+            List<Runnable> answers = new ArrayList<>();
+            for (var waiting : batch) {
+                var outcome = next.next();
+                if (outcome instanceof EntryOutcome.Again(var after, var waitsFor)) {
+                    repeat(waiting, after, waitsFor);
+                } else {
+                    decided(waiting);
+                    answers.add(() -> waiting.outcome().complete(outcome));
+                }
+            }
+            // The next batch does not wait until these answers are written.
+            answering.execute(() -> answers.forEach(Runnable::run));
+            // The oldest entry still waits for a draw, so another gateway or instance has to go on
+            // first.
+            if (!outcomes.isEmpty()
+                    && outcomes.getFirst() instanceof EntryOutcome.Again(var after, var waitsFor)
+                    && waitsFor == EntryOutcome.Wait.DRAW) {
+                LockSupport.parkNanos(after.toNanos());
+            }
+        } catch (RuntimeException | Error e) {
+            // The service hangs, so all waiting entries fail now. Otherwise each further batch
+            // would wait for its own timeout.
+            if (e.getCause() instanceof TimeoutException) {
+                source.drainTo(batch);
+            }
+            if (!(e instanceof CallNotPermittedException)) {
+                log.atWarn()
+                        .addKeyValue("entries", batch.size())
+                        .addKeyValue("reason", e.toString())
+                        .log("no response to entries");
+            }
+            batch.forEach(waiting -> waiting.outcome().complete(EntryOutcome.unavailable()));
+        }
+    }
+
+    private void repeat(Waiting waiting, Duration after, EntryOutcome.Wait waitsFor) {
+        var later =
+                CompletableFuture.delayedExecutor(
+                        after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
+        switch (waitsFor) {
+            case DRAW -> waiting.join();
+            case SIDE_BATCH -> {
+                decided(waiting);
+                sideQueue.add(waiting);
+            }
+            case OPENING -> {
+                decided(waiting);
+                later.execute(() -> receive(waiting.entry(), waiting.outcome()).join());
+            }
+            case TURN -> {
+                if (waiting.mayBeRepeated()) {
+                    later.execute(waiting::join);
+                } else {
+                    waiting.outcome().complete(EntryOutcome.unavailable());
+                }
+            }
+        }
+    }
+
+    /// An entry from its arrival until its outcome.
+    final class Waiting {
+
+        private final long place;
+        private final Instant arrivedAt;
+        private final Entry entry;
+        private final CompletableFuture<EntryOutcome> outcome;
+        private @Nullable Long repeatedSinceNanos;
+
+        private Waiting(
+                long place,
+                Instant arrivedAt,
+                Entry entry,
+                CompletableFuture<EntryOutcome> outcome) {
+            this.place = place;
+            this.arrivedAt = arrivedAt;
+            this.entry = entry;
+            this.outcome = outcome;
+        }
+
+        Instant arrivedAt() {
+            return arrivedAt;
+        }
+
+        Entry entry() {
+            return entry;
+        }
+
+        CompletableFuture<EntryOutcome> outcome() {
+            return outcome;
+        }
+
+        /// Takes its place in the queue.
+        void join() {
+            queue.add(this);
+        }
+
+        private boolean mayBeRepeated() {
+            long now = System.nanoTime();
+            repeatedSinceNanos = Objects.requireNonNullElse(repeatedSinceNanos, now);
+            return now - repeatedSinceNanos <= REPEATED_FOR.toNanos();
+        }
+    }
+}

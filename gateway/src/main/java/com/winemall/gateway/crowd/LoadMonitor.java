@@ -1,0 +1,126 @@
+package com.winemall.gateway.crowd;
+
+import com.winemall.gateway.server.Client;
+import com.winemall.gateway.server.NettyExchange;
+import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.server.Quotas;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.HttpResources;
+import reactor.netty.resources.LoopResources;
+
+/// How busy this gateway is. It knows three signs of overload: event loops that are late because
+/// the processors are busy, entries that wait, and reading requests that pile up behind slow
+/// services.
+@Component
+public class LoadMonitor implements SmartLifecycle {
+
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
+
+    /// The lag is the minimum of this many probes, so that a single pause of the JVM does not cause
+    /// load shedding.
+    private static final int PROBES = 3;
+
+    /// Further reading requests or entries of an address are served, but are no sign of overload.
+    /// One address could otherwise make the gateway shed the requests of all others.
+    private static final int COUNTED_PER_ADDRESS_MAX = 25;
+
+    private final AtomicInteger entries = new AtomicInteger();
+    private final Quota countedEntries;
+    private final Quota requests;
+    private final long[] lagsNanos = new long[PROBES];
+    private int probes;
+    private volatile long lagNanos;
+    private volatile Disposable probing = Disposables.disposed();
+
+    LoadMonitor(Quotas quotas, MeterRegistry meters) {
+        requests = quotas.create("load", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
+        countedEntries =
+                quotas.create("load-of-entries", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
+        Gauge.builder("winemall.entries.waiting", entries::get)
+                .description("Entries and claims that wait at the gateway for their answer")
+                .register(meters);
+    }
+
+    /// Whether work of this priority is done now.
+    public boolean admits(Priority priority) {
+        return lagNanos <= priority.lagMax.toNanos()
+                && countedEntries.used() <= priority.entriesMax
+                && requests.used() <= priority.requestsMax;
+    }
+
+    /// Counts an entry until it has its outcome.
+    public void countEntry(Client client, CompletableFuture<?> outcome) {
+        entries.incrementAndGet();
+        var counted = countedEntries.tryTake(client);
+        var _ =
+                outcome.whenComplete((_, _) -> {
+                    entries.decrementAndGet();
+                    if (counted != null) {
+                        counted.close();
+                    }
+                });
+    }
+
+    /// Counts a request only until its response begins, so that a client that reads slowly does not
+    /// count as load.
+    Mono<Void> countRequest(NettyExchange exchange, Supplier<Mono<Void>> serving) {
+        return Mono.defer(() -> {
+            var counted = requests.tryTake(new Client(null, exchange.address()));
+            if (counted == null) {
+                return serving.get();
+            }
+            exchange.beforeResponse(_ -> counted.close());
+            return Mono.defer(serving).doFinally(_ -> counted.close());
+        });
+    }
+
+    /// Probes the event loops in turn. The next probe is sent only after the previous one has run.
+    @Override
+    public void start() {
+        var loops = HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE);
+        probing =
+                Mono.delay(PROBE_INTERVAL)
+                        .then(Mono.defer(() -> probe(loops.next())))
+                        .repeat()
+                        .subscribe(this::record);
+    }
+
+    private static Mono<Long> probe(Executor loop) {
+        long sent = System.nanoTime();
+        return Mono.fromFuture(CompletableFuture.supplyAsync(() -> System.nanoTime() - sent, loop));
+    }
+
+    private synchronized void record(long nanos) {
+        probes = (probes + 1) % PROBES;
+        lagsNanos[probes] = nanos;
+        lagNanos = Arrays.stream(lagsNanos).min().orElseThrow();
+    }
+
+    @Override
+    public void stop() {
+        probing.dispose();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !probing.isDisposed();
+    }
+
+    /// Stops before Spring ends the event loops in phase 0, which would reject the next probe.
+    @Override
+    public int getPhase() {
+        return 1;
+    }
+}

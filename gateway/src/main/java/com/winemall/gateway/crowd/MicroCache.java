@@ -1,0 +1,152 @@
+package com.winemall.gateway.crowd;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.server.Quotas;
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.SharedRead;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/// Reads each [CachedResource] once for all callers that ask for it within the same second. The
+/// gateway sends its own headers to the service, so no visitor can change what the others get.
+@Component
+public class MicroCache {
+
+    private static final Duration SHARED_FOR = Duration.ofSeconds(1);
+    private static final int PATHS_MAX = 1_000;
+
+    /// Requests for HTML documents have no rate limit, so only this many calls for requests run at
+    /// a time. The calls for watches are not counted, and keep the answers of a release recent.
+    private static final int CALLS_MAX = 48;
+
+    private static final int CALLS_PER_ADDRESS_MAX = 8;
+
+    /// [#getRecent] returns an answer up to this age instead of waiting for a new one.
+    private static final Duration RECENT = Duration.ofSeconds(15);
+
+    private final Cache<String, Mono<ServiceCalls.Response>> answers =
+            Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(SHARED_FOR).build();
+    private final Cache<String, ServiceCalls.Response> recent =
+            Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(RECENT).build();
+    private final Quota running;
+    private final ServiceCalls calls;
+    private final CurrentSettings settings;
+
+    MicroCache(ServiceCalls calls, CurrentSettings settings, Quotas quotas) {
+        this.running = quotas.create("shared-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
+        this.calls = calls;
+        this.settings = settings;
+    }
+
+    /// Whether the answer at this path is shared, and this reader may have it.
+    ///
+    /// @param reader a verified token; null for a visitor who is not logged in
+    public boolean has(String path, @Nullable Jwt reader) {
+        return CachedResource.at(path)
+                .filter(resource -> mayRead(resource, AccessLevel.of(reader)))
+                .isPresent();
+    }
+
+    /// Returns the levels for which [#has] is true now. The merchant can change them at any time.
+    public Set<AccessLevel> readersOf(String path) {
+        var readers = EnumSet.allOf(AccessLevel.class);
+        var resource = CachedResource.at(path);
+        readers.removeIf(reader -> resource.filter(it -> mayRead(it, reader)).isEmpty());
+        return readers;
+    }
+
+    /// The service's answer, which is at most a second old. It is empty unless [#has] is true, and
+    /// fails if the service does not respond, or with [QuotaExceeded] if a call would be one too
+    /// many.
+    public Mono<ServiceCalls.Response> get(String path, @Nullable Jwt reader) {
+        return CachedResource.at(path)
+                .filter(resource -> mayRead(resource, AccessLevel.of(reader)))
+                .map(resource ->
+                        Mono.deferContextual(context -> shared(resource, path, reader, context)))
+                .orElseGet(Mono::empty);
+    }
+
+    /// Like [#get], but if there is a good answer of the last seconds, it is used while a new one
+    /// is read. This is for documents: a crowd's page loads then never wait for a service, and the
+    /// page has the present state pushed as soon as it is connected.
+    public Mono<ServiceCalls.Response> getRecent(String path, @Nullable Jwt reader) {
+        var fresh = get(path, reader);
+        var last = has(path, reader) ? recent.getIfPresent(path) : null;
+        if (last == null) {
+            return fresh;
+        }
+        // If reading fails for long, there is no recent answer, and the next reader gets the error.
+        return Mono.deferContextual(context -> {
+            fresh.onErrorComplete().contextWrite(context).subscribe();
+            return Mono.just(last);
+        });
+    }
+
+    private boolean needsLogin(CachedResource resource) {
+        return switch (resource.audience) {
+            case ALL -> false;
+            case MEMBERS -> true;
+            case CATALOGUE -> settings.get().age().adultCheck() == AdultsOnly.ACCESS;
+        };
+    }
+
+    private boolean mayRead(CachedResource resource, AccessLevel reader) {
+        if (!needsLogin(resource)) {
+            return true;
+        }
+        return switch (reader) {
+            case VISITOR -> false;
+            case MEMBER -> resource.audience == CachedResource.Audience.MEMBERS;
+            case ADULT -> true;
+        };
+    }
+
+    /// If the resource needs a login, the call is made with the token of the first reader in this
+    /// second.
+    private Mono<ServiceCalls.Response> read(
+            CachedResource resource, String path, @Nullable Jwt reader) {
+        Map<String, String> headers =
+                reader != null && needsLogin(resource)
+                        ? Map.of(
+                                HttpHeaders.AUTHORIZATION,
+                                "Bearer " + reader.getTokenValue(),
+                                SharedRead.HEADER,
+                                "true")
+                        : Map.of();
+        return calls.get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
+                .doOnNext(answer -> {
+                    if (answer.isOk()) {
+                        recent.put(path, answer);
+                    } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+                        recent.invalidate(path);
+                    }
+                });
+    }
+
+    /// A refusal is thrown instead of being cached, so it reaches no other reader of this path.
+    private Mono<ServiceCalls.Response> shared(
+            CachedResource resource, String path, @Nullable Jwt reader, ContextView context) {
+        return answers.get(
+                path,
+                _ -> {
+                    var call = read(resource, path, reader);
+                    var lease = running.takeIn(context);
+                    return call.doOnTerminate(lease::close).cache();
+                });
+    }
+}

@@ -1,0 +1,173 @@
+package com.winemall.gateway.crowd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.gateway.server.Client;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.jwt.Jwt;
+
+/// The connection of one open page. Any thread may send on it, and none ever waits for it: frames
+/// go into the connection's own buffer, and a page that lets the buffer fill up is disconnected.
+final class PageConnection {
+
+    private static final Duration FRAME_WINDOW = Duration.ofSeconds(10);
+    private static final int FRAMES_PER_WINDOW = 50;
+
+    /// The gateway closes the channel itself after this time, in case the client does not react to
+    /// the close frame.
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    /// A page is disconnected as too slow if more bytes than this wait in its send buffer.
+    private static final int UNSENT_BYTES_MAX = 256 * 1024;
+
+    /// The page remembers the newest version of at most this many orders, sales and campaigns.
+    private static final int VERSIONS_MAX = 200;
+
+    private final Channel channel;
+    private final InetAddress address;
+    private final @Nullable Jwt token;
+    private final AccessLevel accessLevel;
+    private final Consumer<CloseReason> onClose;
+    private final SequencedMap<String, Long> versions = new LinkedHashMap<>();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /// Null until the page has sent its first `watch`.
+    private volatile @Nullable List<String> watched;
+
+    private volatile long heardNanos = System.nanoTime();
+    private long pingedNanos = heardNanos;
+    private long windowNanos = heardNanos;
+    private int framesInWindow;
+    private boolean hasEntered;
+
+    /// @param token verified; null for a visitor who is not logged in
+    /// @param onClose is told once if the gateway closes the connection
+    PageConnection(
+            Channel channel,
+            InetAddress address,
+            @Nullable Jwt token,
+            Consumer<CloseReason> onClose) {
+        this.channel = channel;
+        this.address = address;
+        this.token = token;
+        this.accessLevel = AccessLevel.of(token);
+        this.onClose = onClose;
+    }
+
+    /// Returns the source for the next entry of this page; only the first one has a permit already.
+    /// It must be called on the page's event loop.
+    EntrySource source() {
+        var source = new EntrySource(address, !hasEntered);
+        hasEntered = true;
+        return source;
+    }
+
+    @Nullable Jwt token() {
+        return token;
+    }
+
+    AccessLevel accessLevel() {
+        return accessLevel;
+    }
+
+    @Nullable String customer() {
+        return token == null ? null : token.getSubject();
+    }
+
+    Client client() {
+        return new Client(customer(), address);
+    }
+
+    @Nullable List<String> watched() {
+        return watched;
+    }
+
+    void watch(List<String> paths) {
+        watched = paths;
+    }
+
+    void send(String frame) {
+        send(frame.getBytes(UTF_8));
+    }
+
+    /// @param frame in UTF-8; it is not copied, so all pages can share it
+    void send(byte[] frame) {
+        write(new TextWebSocketFrame(Unpooled.wrappedBuffer(frame)));
+    }
+
+    /// Sends the change of an order, a coupon or a position, unless the page has a newer one.
+    synchronized void send(OrderFeed.Update update) {
+        var known = versions.get(update.subject());
+        if (known != null && known >= update.version()) {
+            return;
+        }
+        versions.putLast(update.subject(), update.version());
+        if (versions.size() > VERSIONS_MAX) {
+            versions.pollFirstEntry();
+        }
+        update.frames().forEach(this::send);
+    }
+
+    /// Counts a frame that the page has sent. It must be called on the page's event loop.
+    ///
+    /// @return false if the page has sent too many frames, or the connection is being closed
+    boolean received() {
+        heardNanos = System.nanoTime();
+        if (heardNanos - windowNanos > FRAME_WINDOW.toNanos()) {
+            windowNanos = heardNanos;
+            framesInWindow = 0;
+        }
+        if (++framesInWindow > FRAMES_PER_WINDOW) {
+            close(CloseReason.TOO_MANY_FRAMES);
+        }
+        return !isClosed.get();
+    }
+
+    /// Pings the page when it is time, and closes a silent connection. Only one thread calls this.
+    void keepAlive(ConnectionSettings settings, long nowNanos) {
+        if (nowNanos - heardNanos > settings.pongTimeout().toNanos()) {
+            close(CloseReason.UNRESPONSIVE);
+        } else if (nowNanos - pingedNanos >= settings.heartbeat().toNanos()) {
+            pingedNanos = nowNanos;
+            write(new PingWebSocketFrame());
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
+    void write(WebSocketFrame frame) {
+        if (channel.bytesBeforeWritable() > UNSENT_BYTES_MAX) {
+            close(CloseReason.SLOW);
+        }
+        if (isClosed.get()) {
+            frame.release();
+        } else {
+            channel.writeAndFlush(frame);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed in any case
+    void close(CloseReason reason) {
+        if (isClosed.compareAndSet(false, true)) {
+            onClose.accept(reason);
+            channel.writeAndFlush(new CloseWebSocketFrame(reason.code, reason.text));
+            // The client closes the connection when it has read the frame.
+            channel.eventLoop()
+                    .schedule(
+                            () -> channel.close(), CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+}

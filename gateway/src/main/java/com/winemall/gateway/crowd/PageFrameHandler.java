@@ -1,0 +1,89 @@
+package com.winemall.gateway.crowd;
+
+import java.time.Clock;
+import java.util.List;
+import org.springframework.http.HttpHeaders;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Does what a page asks for on its connection. `docs/http-api.md` describes the frames.
+@Component
+class PageFrameHandler {
+
+    private static final List<String> ENVELOPE = List.of("type", "id", "path", "key", "ticket");
+
+    private final Watches watches;
+    private final Entries entries;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    PageFrameHandler(Watches watches, Entries entries, JsonMapper json, Clock clock) {
+        this.watches = watches;
+        this.entries = entries;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /// Handles the frames `watch` and `enter`. It ignores all others, which some clients send to
+    /// keep their connection open.
+    void handle(PageConnection page, String text) {
+        JsonNode request;
+        try {
+            request = json.readTree(text);
+        } catch (JacksonException _) {
+            return;
+        }
+        var type = request.path("type").stringValue("");
+        if (type.equals("watch")) {
+            watch(page, request);
+        } else if (type.equals("enter")) {
+            enter(page, request);
+        }
+    }
+
+    private void watch(PageConnection page, JsonNode request) {
+        page.send("{\"type\":\"watching\",\"now\":" + clock.millis() + "}");
+        watches.replace(
+                page, request.path("paths").valueStream().map(it -> it.stringValue("")).toList());
+    }
+
+    private void enter(PageConnection page, JsonNode request) {
+        var token = page.token();
+
+        long id = request.path("id").longValue(0);
+        var _ =
+                entries.enter(
+                                page.source(),
+                                token == null ? null : token.getTokenValue(),
+                                request.path("path").stringValue(""),
+                                bodyOf(request),
+                                request.path("key").stringValue(null),
+                                request.path("ticket").stringValue(null))
+                        .thenAccept(response -> page.send(answer(id, response)));
+    }
+
+    /// The fields of the frame that stand for neither the path nor a header are the request's body.
+    private byte[] bodyOf(JsonNode frame) {
+        var body = json.createObjectNode();
+        frame.forEachEntry((name, value) -> {
+            if (!ENVELOPE.contains(name)) {
+                body.set(name, value);
+            }
+        });
+        return json.writeValueAsBytes(body);
+    }
+
+    /// The service's body is passed on without being read.
+    private static String answer(long id, EntryResponse response) {
+        var retryAfter = response.headers().get(HttpHeaders.RETRY_AFTER);
+        return "{\"type\":\"answer\",\"id\":"
+                + id
+                + ",\"status\":"
+                + response.status()
+                + (retryAfter == null ? "" : ",\"retryAfter\":" + retryAfter)
+                + (response.body().isEmpty() ? "" : ",\"body\":" + response.body())
+                + "}";
+    }
+}

@@ -1,0 +1,31 @@
+package com.winemall.gateway.crowd;
+
+import java.time.Duration;
+
+/// The kinds of work, in the order in which an overloaded gateway sheds them. Work of a priority is
+/// shed as soon as one of its limits is exceeded.
+public enum Priority {
+    /// Keeping open pages up to date: pushed updates, polls, and the connections of visitors who
+    /// are not logged in.
+    WATCHING(Duration.ofMillis(100), 50, 200),
+    /// Loading a page: its document, what it reads from the catalogue, and a member's connection.
+    BROWSING(Duration.ofSeconds(1), 5_000, 1_000),
+    /// Entries, orders, payments and everything else. These are never shed; the queue of entries
+    /// and the services have limits of their own.
+    BUYING(Duration.ofNanos(Long.MAX_VALUE), Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+    /// How late the event loops run their tasks.
+    final Duration lagMax;
+
+    /// Entries that wait for their answer.
+    final int entriesMax;
+
+    /// Reading requests that are being served.
+    final int requestsMax;
+
+    Priority(Duration lagMax, int entriesMax, int requestsMax) {
+        this.lagMax = lagMax;
+        this.entriesMax = entriesMax;
+        this.requestsMax = requestsMax;
+    }
+}

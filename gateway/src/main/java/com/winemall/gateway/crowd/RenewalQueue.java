@@ -1,0 +1,178 @@
+package com.winemall.gateway.crowd;
+
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.gateway.server.Quota;
+import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Collects renewals, and sends them to user-service in the order of their arrival.
+@Component
+class RenewalQueue {
+
+    private static final Logger log = LoggerFactory.getLogger(RenewalQueue.class);
+
+    private static final Upstream USERS =
+            new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.RENEWAL);
+
+    /// One thread of user-service signs the tokens of a batch, which takes about a millisecond for
+    /// each.
+    private static final int BATCH_MAX = 100;
+
+    /// This leaves half of an instance's database connections to other requests.
+    private static final int BATCHES_AT_ONCE = 4;
+
+    /// A call and its commit cost as much as several renewals. So a batch that is not full waits
+    /// until this time has passed since the previous one. In a quiet shop, a renewal is sent at
+    /// once.
+    private static final Duration BETWEEN_BATCHES = Duration.ofMillis(200);
+
+    /// Together with the timeout of a batch, this is less than the 40 s for which a page waits. A
+    /// token must not be spent when the page would no longer receive its successor.
+    private static final Duration WAIT_MAX = Duration.ofSeconds(20);
+
+    private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
+    private final Semaphore turns = new Semaphore(BATCHES_AT_ONCE);
+    private final Thread sender =
+            Thread.ofPlatform().name("renewals").daemon().unstarted(this::sendAll);
+    private final ServiceCalls calls;
+    private final JsonMapper json;
+
+    RenewalQueue(ServiceCalls calls, JsonMapper json) {
+        this.calls = calls;
+        this.json = json;
+    }
+
+    /// Queues a renewal. If the result is cancelled before its turn, the token is not spent.
+    ///
+    /// @param place is closed when the queue has finished with the renewal, even if its client has
+    ///   left earlier
+    /// @return completes without a reply if user-service does not answer in time
+    CompletableFuture<Optional<Reply>> add(String token, boolean https, Quota.Lease place) {
+        var waiting =
+                new Waiting(token, https, System.nanoTime(), place, new CompletableFuture<>());
+        queue.add(waiting);
+        if (queue.size() >= BATCH_MAX) {
+            LockSupport.unpark(sender);
+        }
+        return waiting.reply();
+    }
+
+    @PostConstruct
+    void start() {
+        sender.start();
+    }
+
+    @PreDestroy
+    void stop() {
+        sender.interrupt();
+    }
+
+    private void sendAll() {
+        try {
+            while (true) {
+                turns.acquire();
+                send(nextBatch());
+                if (queue.size() < BATCH_MAX) {
+                    LockSupport.parkNanos(BETWEEN_BATCHES.toNanos());
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private List<Waiting> nextBatch() throws InterruptedException {
+        List<Waiting> batch = new ArrayList<>();
+        while (batch.isEmpty() || (batch.size() < BATCH_MAX && !queue.isEmpty())) {
+            var next = queue.take();
+            if (next.reply().isCancelled() || next.waited().compareTo(WAIT_MAX) > 0) {
+                next.finish(null);
+            } else {
+                batch.add(next);
+            }
+        }
+        return batch;
+    }
+
+    private void send(List<Waiting> batch) {
+        Mono.fromCallable(
+                        () -> json.writeValueAsBytes(batch.stream().map(Waiting::renewal).toList()))
+                .flatMap(body -> calls.post(USERS, "/batches/renewals", Map.of(), body))
+                .single()
+                .doOnNext(response -> answer(batch, response))
+                .doFinally(_ -> turns.release())
+                .subscribe(null, failure -> fail(batch, failure));
+    }
+
+    private void answer(List<Waiting> batch, ServiceCalls.Response response) {
+        if (!response.isOk()) {
+            throw new IllegalStateException(USERS + " answered " + response.status());
+        }
+        var replies = json.readValue(response.body(), Reply[].class);
+        if (replies.length != batch.size()) {
+            throw new IllegalStateException(USERS + " sent " + replies.length + " replies");
+        }
+        for (int i = 0; i < replies.length; i++) {
+            batch.get(i).finish(replies[i]);
+        }
+    }
+
+    private static void fail(List<Waiting> batch, Throwable failure) {
+        if (!(failure instanceof CallNotPermittedException)) {
+            log.atWarn()
+                    .addKeyValue("renewals", batch.size())
+                    .addKeyValue("reason", failure.toString())
+                    .log("no response to renewals");
+        }
+        batch.forEach(waiting -> waiting.finish(null));
+    }
+
+    private record Waiting(
+            String token,
+            boolean https,
+            long sinceNanos,
+            Quota.Lease place,
+            CompletableFuture<Optional<Reply>> reply) {
+
+        Duration waited() {
+            return Duration.ofNanos(System.nanoTime() - sinceNanos);
+        }
+
+        Renewal renewal() {
+            return new Renewal(token, https, waited().toMillis());
+        }
+
+        void finish(@Nullable Reply answer) {
+            place.close();
+            reply.complete(Optional.ofNullable(answer));
+        }
+    }
+
+    private record Renewal(String token, boolean https, long waitedMillis) {}
+
+    /// The response that user-service has made for a browser.
+    ///
+    /// @param cookies the values of `Set-Cookie`
+    /// @param body a problem document, or empty
+    record Reply(int status, List<String> cookies, String body) {}
+}

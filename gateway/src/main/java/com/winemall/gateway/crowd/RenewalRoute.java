@@ -1,0 +1,90 @@
+package com.winemall.gateway.crowd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.gateway.access.AccessCookie;
+import com.winemall.gateway.access.Identity;
+import com.winemall.gateway.access.RateLimiter;
+import com.winemall.gateway.access.RateLimiter.Permit;
+import com.winemall.gateway.crowd.RenewalQueue.Reply;
+import com.winemall.gateway.server.Client;
+import com.winemall.gateway.server.DirectRoute;
+import com.winemall.gateway.server.GatewayProblem;
+import com.winemall.gateway.server.NettyExchange;
+import com.winemall.gateway.server.ProblemWriter;
+import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.server.Quotas;
+import java.util.regex.Pattern;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Answers a browser that renews its login, as nearly every visitor of a release does on arrival.
+@Component
+class RenewalRoute implements DirectRoute {
+
+    private static final String PATH = "/api/session/refresh";
+    private static final int WAITING_MAX = 20_000;
+    private static final int WAITING_PER_ADDRESS = 1_000;
+
+    /// Only a cookie of this form gets into a batch, so that it cannot spoil the other renewals.
+    private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,64}");
+
+    private final ProblemWriter problems;
+    private final RenewalQueue queue;
+    private final RateLimiter limits;
+    private final Quota places;
+
+    RenewalRoute(ProblemWriter problems, RenewalQueue queue, RateLimiter limits, Quotas quotas) {
+        this.problems = problems;
+        this.queue = queue;
+        this.limits = limits;
+        this.places = quotas.create("renewals", WAITING_MAX, WAITING_PER_ADDRESS);
+    }
+
+    @Override
+    public String name() {
+        return PATH;
+    }
+
+    @Override
+    public boolean matches(HttpMethod method, String rawPath) {
+        return method.equals(HttpMethod.POST) && rawPath.equals(PATH);
+    }
+
+    /// The ordinary rate limit applies and not that of passwords, because a refresh token cannot be
+    /// guessed, and many customers share the address of their mobile carrier.
+    @Override
+    public Mono<Void> answer(NettyExchange exchange) {
+        var client = new Client(null, exchange.address());
+        if (limits.acquireRenewal(client) instanceof Permit.Later(var delay)) {
+            return exchange.tooManyRequests(delay);
+        }
+        if (!AccessCookie.isSameOrigin(exchange)) {
+            return exchange.refuse(GatewayProblem.FORBIDDEN, Identity.CrossSiteRequest.REFUSAL);
+        }
+        var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
+        if (token == null || !TOKEN.matcher(token).matches()) {
+            // user-service refuses the routed request, and clears the cookies.
+            return exchange.passOn();
+        }
+        return Mono.fromFuture(queue.add(token, exchange.isHttps(), places.take(client, 1)))
+                .flatMap(reply ->
+                        reply.map(it -> send(it, exchange)).orElseGet(exchange::unavailable));
+    }
+
+    private Mono<Void> send(Reply reply, NettyExchange exchange) {
+        if (reply.status() == GatewayProblem.UNAUTHENTICATED.status()) {
+            problems.refusedInBatch(PATH, exchange.address());
+        }
+        var headers = exchange.responseHeaders();
+        headers.setCacheControl("no-store");
+        reply.cookies().forEach(cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie));
+        if (!reply.body().isEmpty()) {
+            headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
+        }
+        return exchange.send(reply.status(), reply.body().getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,8 @@
+/// What lets ten thousand customers arrive at once: [Entries] and renewals of logins in batches
+/// (ADR 51, 77), and the [PageConnections], the [MicroCache] and [LoadShedding] (ADR 52).
+@ApplicationModule(allowedDependencies = {"access", "routing", "server"})
+@NullMarked
+package com.winemall.gateway.crowd;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,7 +1,0 @@
-package com.winemall.gateway.ratelimit;
-
-import java.time.Duration;
-
-/// How long a request waits for Redis before the gateway uses its [LocalBuckets]. Tests use a
-/// longer time.
-public record BucketsTimeout(Duration value) {}

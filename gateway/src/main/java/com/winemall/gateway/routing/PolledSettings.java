@@ -1,0 +1,111 @@
+package com.winemall.gateway.routing;
+
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.SavedSettings;
+import com.winemall.settings.ShopSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Asks order-service for newer settings every second. While it does not answer, the copies of
+/// other services are read, so a gateway that starts during its outage still gets the last version.
+@Component
+class PolledSettings implements CurrentSettings, SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(PolledSettings.class);
+
+    private static final List<UpstreamService> SOURCES =
+            List.of(
+                    UpstreamService.ORDER_SERVICE,
+                    UpstreamService.PRODUCT_SERVICE,
+                    UpstreamService.USER_SERVICE);
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
+
+    /// The start waits this long at most, because the gateway has to start without any service.
+    private static final Duration FIRST_READ_MAX = Duration.ofSeconds(10);
+
+    private final ServiceCalls calls;
+    private final ShopSettings initial;
+    private final AtomicBoolean isFailing = new AtomicBoolean();
+    private volatile ShopSettings current;
+    private Disposable reading = Disposables.disposed();
+
+    PolledSettings(ServiceCalls calls, Environment environment) {
+        this.calls = calls;
+        this.initial = InitialSettings.of(environment);
+        this.current = initial;
+    }
+
+    @Override
+    public ShopSettings get() {
+        return current;
+    }
+
+    private Mono<Void> read() {
+        return Flux.fromIterable(SOURCES)
+                .concatMap(this::readFrom)
+                .any(hasAnswered -> hasAnswered)
+                .doOnNext(hasAnswered -> {
+                    if (!isFailing.getAndSet(!hasAnswered) && !hasAnswered) {
+                        log.atWarn()
+                                .addKeyValue("version", current.version())
+                                .log("shop settings not read from any service; will be retried");
+                    }
+                })
+                .then();
+    }
+
+    /// Returns whether the service has answered.
+    private Mono<Boolean> readFrom(UpstreamService service) {
+        var path = "/shop-settings?after=" + current.version();
+        return calls.get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
+                .map(response -> {
+                    if (response.isOk()) {
+                        current =
+                                JsonMapper.shared()
+                                        .readValue(response.body(), SavedSettings.class)
+                                        .over(initial);
+                        log.atInfo()
+                                .addKeyValue("version", current.version())
+                                .log("shop settings applied");
+                    }
+                    return response.isOk() || response.status() == HttpStatus.NO_CONTENT.value();
+                })
+                .onErrorReturn(false);
+    }
+
+    @Override
+    public void start() {
+        read().take(FIRST_READ_MAX).block();
+        reading = Mono.delay(READ_INTERVAL).then(Mono.defer(this::read)).repeat().subscribe();
+    }
+
+    @Override
+    public void stop() {
+        reading.dispose();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !reading.isDisposed();
+    }
+
+    /// Starts before the web server, and after Reactor's resources, whose phase is 0.
+    @Override
+    public int getPhase() {
+        return 1;
+    }
+}

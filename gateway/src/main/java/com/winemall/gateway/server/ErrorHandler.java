@@ -1,0 +1,65 @@
+package com.winemall.gateway.server;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.stereotype.Component;
+import org.springframework.util.InvalidMimeTypeException;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/// Turns exceptions into problem documents. Unexpected ones are logged, and the client learns
+/// nothing about them.
+@Component
+@Order(-2)
+class ErrorHandler implements ErrorWebExceptionHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(ErrorHandler.class);
+
+    private final ProblemWriter problems;
+
+    ErrorHandler(ProblemWriter problems) {
+        this.problems = problems;
+    }
+
+    @Override
+    public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
+        if (exchange.getResponse().isCommitted()) {
+            return Mono.error(failure);
+        }
+        if (failure instanceof QuotaExceeded refusal) {
+            return refusal.isOwnShare()
+                    ? problems.tooManyRequests(exchange, ProblemWriter.RETRY_AFTER)
+                    : problems.unavailable(exchange);
+        }
+        if (failure instanceof InvalidMediaTypeException
+                || failure instanceof InvalidMimeTypeException) {
+            return problems.write(
+                    exchange,
+                    GatewayProblem.INVALID_REQUEST,
+                    "The header Accept or Content-Type is malformed");
+        }
+        if (failure instanceof ErrorResponse response
+                && response.getStatusCode().is4xxClientError()) {
+            var problem = GatewayProblem.of(response.getStatusCode());
+            exchange.getResponse().getHeaders().addAll(response.getHeaders());
+            return problems.write(exchange, problem, problem.title);
+        }
+        if (failure instanceof ErrorResponse response
+                && response.getStatusCode() == HttpStatus.SERVICE_UNAVAILABLE) {
+            return problems.write(
+                    exchange,
+                    GatewayProblem.SERVICE_UNAVAILABLE,
+                    "The service that has this file does not answer; try again");
+        }
+        log.atError()
+                .addKeyValue("traceId", RequestTrace.of(exchange).id())
+                .addKeyValue("path", exchange.getRequest().getPath())
+                .log("unexpected error", failure);
+        return problems.write(exchange, GatewayProblem.INTERNAL_ERROR, "The error was logged");
+    }
+}

@@ -1,0 +1,124 @@
+package com.winemall.gateway.server;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/// Something of which all visitors together can hold only so much at a time, such as places in a
+/// queue or bytes of memory. `docs/security.md` lists all quotas.
+///
+/// Each address has a share of the total, and each caller has a smaller one. A caller is one
+/// member, or all visitors at one address who are not logged in. A mobile carrier puts many people
+/// behind one address, so one caller must not be able to use up the share of its address either.
+public final class Quota {
+
+    private final long total;
+    private final long perAddress;
+    private final long perCaller;
+    private final Map<String, Long> byAddress = new HashMap<>();
+    private final Map<String, Long> byCaller = new HashMap<>();
+    private final Counter sharesUsedUp;
+    private final Counter totalsUsedUp;
+    private final AtomicLong used = new AtomicLong();
+
+    Quota(String name, long total, long perAddress, long perCaller, MeterRegistry meters) {
+        this.total = total;
+        this.perAddress = perAddress;
+        this.perCaller = perCaller;
+        this.sharesUsedUp = refusals(name, "share", meters);
+        this.totalsUsedUp = refusals(name, "total", meters);
+        Gauge.builder("winemall.budget.used", used, it -> (double) it.get() / total)
+                .description("The part of a quota that visitors hold, from 0 to 1")
+                .tag("budget", name)
+                .register(meters);
+    }
+
+    private static Counter refusals(String name, String limit, MeterRegistry meters) {
+        return Counter.builder("winemall.budget.refused")
+                .description("How often a client has asked for more than a quota had left for it")
+                .tags("budget", name, "limit", limit)
+                .register(meters);
+    }
+
+    /// Takes an amount until the lease is closed.
+    ///
+    /// @throws QuotaExceeded if the total or one of the client's shares has less left
+    public Lease take(Client client, long amount) {
+        var address = client.network();
+        var caller = Objects.requireNonNullElse(client.customer(), address);
+        reserve(address, caller, amount);
+        var isOpen = new AtomicBoolean(true);
+        return () -> {
+            if (isOpen.getAndSet(false)) {
+                add(address, caller, -amount);
+            }
+        };
+    }
+
+    /// Takes one unit, or returns null if none is left for this client.
+    public @Nullable Lease tryTake(Client client) {
+        try {
+            return take(client, 1);
+        } catch (QuotaExceeded _) {
+            return null;
+        }
+    }
+
+    /// Holds one unit until the work ends or is cancelled. If none is left, the work is not started
+    /// and the result fails with [QuotaExceeded].
+    public <T> Mono<T> during(Client client, Supplier<Mono<T>> work) {
+        return Mono.using(() -> take(client, 1), _ -> work.get(), Lease::close);
+    }
+
+    /// Takes one unit for the client whose request is being served in this context. The gateway's
+    /// own work belongs to no request, and takes nothing.
+    public Lease takeIn(ContextView context) {
+        return context.hasKey(Client.class) ? take(context.get(Client.class), 1) : () -> {};
+    }
+
+    /// How much all clients hold now.
+    public long used() {
+        return used.get();
+    }
+
+    private synchronized void reserve(String address, String caller, long amount) {
+        if (used.get() + amount > total) {
+            totalsUsedUp.increment();
+            throw new QuotaExceeded(false);
+        }
+        if (byAddress.getOrDefault(address, 0L) + amount > perAddress
+                || byCaller.getOrDefault(caller, 0L) + amount > perCaller) {
+            sharesUsedUp.increment();
+            throw new QuotaExceeded(true);
+        }
+        add(address, caller, amount);
+    }
+
+    private synchronized void add(String address, String caller, long amount) {
+        used.addAndGet(amount);
+        add(byAddress, address, amount);
+        add(byCaller, caller, amount);
+    }
+
+    private static void add(Map<String, Long> held, String holder, long amount) {
+        if (held.merge(holder, amount, Long::sum) == 0) {
+            held.remove(holder);
+        }
+    }
+
+    /// What a client holds of a quota.
+    public interface Lease {
+
+        /// Gives it back. Further calls have no effect.
+        void close();
+    }
+}

@@ -1,0 +1,40 @@
+package com.winemall.gateway.server;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.stereotype.Component;
+
+/// Creates each [Quota] of this gateway.
+@Component
+public class Quotas {
+
+    private final boolean hasShares;
+    private final MeterRegistry meters;
+
+    /// @param shares false lets one client take all of a quota, which load tests need
+    @ConfigurationProperties("winemall.budgets")
+    public record Settings(@DefaultValue("true") boolean shares) {}
+
+    public Quotas(Settings settings, MeterRegistry meters) {
+        this.hasShares = settings.shares();
+        this.meters = meters;
+    }
+
+    /// @param name its tag in the metrics
+    public Quota create(String name, long total, long perAddress, long perCaller) {
+        return hasShares
+                ? new Quota(name, total, perAddress, perCaller, meters)
+                : new Quota(name, total, total, total, meters);
+    }
+
+    /// Creates a quota for something that is taken before the gateway knows who is logged in.
+    public Quota create(String name, long total, long perAddress) {
+        return create(name, total, perAddress, perAddress);
+    }
+
+    /// Returns false in load tests, where one address plays all customers.
+    public boolean hasShares() {
+        return hasShares;
+    }
+}
