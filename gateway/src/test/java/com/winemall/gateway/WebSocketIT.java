@@ -38,7 +38,7 @@ class WebSocketIT {
     WebSocketIT(
             @LocalServerPort int port,
             MeterRegistry meters,
-            @Qualifier("openPages") Lifecycle connections) {
+            @Qualifier("pageConnections") Lifecycle connections) {
         this.port = port;
         this.meters = meters;
         this.connections = connections;
